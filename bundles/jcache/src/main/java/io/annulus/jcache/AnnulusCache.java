@@ -224,7 +224,7 @@ public final class AnnulusCache<K, V> implements Cache<K, V> {
             }
         };
         return Frameworks.onlyFillsMisses(processor)
-                ? entries.read(() -> entries.lookNear(key, hibernate::governs), Entries.Kind.PROCESSES, operation)
+                ? entries.read(() -> entries.lookNear(key, hibernate::governs), Entries.Kind.FILLS, operation)
                 : entries.apply(key, Entries.Kind.PROCESSES, operation);
     }
 

@@ -53,6 +53,9 @@ final class CacheStore {
     /** An expired entry stays for this long, so that an access can report its expiry to listeners. */
     private static final long GRACE_MILLIS = 60_000;
 
+    /** No record has this version. */
+    private static final long FOREIGN_VERSION = Long.MAX_VALUE;
+
     private static final Name HOME = new Name(ByteBuffer.wrap(new byte[] {Name.SURVEY, 'h'}), new byte[0]);
 
     private final Keyspace shared;
@@ -117,12 +120,7 @@ final class CacheStore {
     }
 
     boolean hasOwnKeyspace() {
-        refresh();
-        return keyspace() != shared;
-    }
-
-    void forgetHome() {
-        run(placement::forget);
+        return leased() != shared;
     }
 
     /** Whether every node understands holds and canonical names. */
@@ -138,17 +136,19 @@ final class CacheStore {
     }
 
     Stored read(Name name) {
-        return storedOf(name, await(() -> keyspace().get(keyOf(name))));
+        Keyspace home = leased();
+        return storedOf(home, name, await(() -> home.get(keyOf(name))));
     }
 
     /** Of several records, the one that was written last. */
     Optional<Stored> readNewest(List<Name> names) {
+        Keyspace home = leased();
         return names.stream()
-                .map(name -> Map.entry(name, await(() -> keyspace().get(keyOf(name)))))
+                .map(name -> Map.entry(name, await(() -> home.get(keyOf(name)))))
                 .max(Comparator.comparingLong(read -> read.getValue() instanceof ReadResult.Found found
                         ? found.siblings().get(0).writtenMillis()
                         : 0))
-                .map(read -> storedOf(read.getKey(), read.getValue()));
+                .map(read -> storedOf(home, read.getKey(), read.getValue()));
     }
 
     /** The records of one of the {@link #batches}, in its order. */
@@ -159,10 +159,11 @@ final class CacheStore {
                 .map(ByteBuffer::array)
                 .toList();
         Map<ByteBuffer, ReadResult> found = new HashMap<>();
-        await(() -> keyspace().getAll(keys, ReadOptions.defaults()))
+        Keyspace home = leased();
+        await(() -> home.getAll(keys, ReadOptions.defaults()))
                 .forEach(each -> found.put(ByteBuffer.wrap(each.key()), call(each::orElseThrow)));
         return names.stream()
-                .map(name -> storedOf(name, found.get(ByteBuffer.wrap(keyOf(name)))))
+                .map(name -> storedOf(home, name, found.get(ByteBuffer.wrap(keyOf(name)))))
                 .toList();
     }
 
@@ -181,10 +182,11 @@ final class CacheStore {
 
     /** Stores a record if the key still has its version. A value that leaves no room for a guard is stored without it. */
     Attempt write(Stored next) {
-        ConditionalResult result = await(() -> compareAndSet(next));
+        Keyspace home = leased();
+        ConditionalResult result = await(() -> compareAndSet(home, next));
         invalidateNear(next.name());
         Optional<byte[]> current = result.applied() ? fitted(next).encode() : result.current();
-        return new Attempt(result.applied(), storedOf(next.name(), current, result.version()));
+        return new Attempt(result.applied(), storedOf(home, next.name(), current, result.version()));
     }
 
     /**
@@ -195,14 +197,16 @@ final class CacheStore {
      * @param change runs on a callback thread, possibly more than once
      */
     boolean update(Name name, long untilMillis, Function<Stored, Optional<Stored>> change) {
-        Merge merge =
-                values -> (values.isEmpty() ? Optional.of(Stored.absent(name)) : Stored.decode(name, values.get(0), 0))
-                        .filter(stored -> stored.guard().equals(Guard.NONE))
-                        .flatMap(change)
-                        .orElseThrow(Declined::new)
-                        .encode();
+        Merge merge = values -> (values.isEmpty()
+                        ? Optional.of(Stored.absent(name))
+                        : Stored.decode(name, values.get(0), 0, ""))
+                .filter(stored -> stored.guard().equals(Guard.NONE))
+                .flatMap(change)
+                .orElseThrow(Declined::new)
+                .encode();
         try {
-            await(() -> keyspace().update(keyOf(name), merge, ReadOptions.defaults(), keptUntil(untilMillis)));
+            Keyspace home = leased();
+            await(() -> home.update(keyOf(name), merge, ReadOptions.defaults(), keptUntil(home, untilMillis)));
             return true;
         } catch (Declined e) {
             return false;
@@ -211,31 +215,43 @@ final class CacheStore {
 
     /** Tries a change once without blocking. Completes with false if another write came between. An empty change writes nothing. */
     CompletionStage<Boolean> tryChange(Name name, Function<Stored, Optional<Stored>> change) {
-        return keyspace().get(keyOf(name)).thenCompose(read -> change.apply(storedOf(name, read))
-                .map(next -> compareAndSet(next).thenApply(ConditionalResult::applied))
+        return tryChange(keyspace(), name, change);
+    }
+
+    /** As {@link #tryChange(Name, Function)}, but it follows a move that no caller on this node has noticed. */
+    CompletionStage<Boolean> tryChangeAfterMoves(Name name, Function<Stored, Optional<Stored>> change) {
+        return placement.latestKeyspace().thenCompose(home -> tryChange(home, name, change));
+    }
+
+    private CompletionStage<Boolean> tryChange(Keyspace home, Name name, Function<Stored, Optional<Stored>> change) {
+        return home.get(keyOf(name)).thenCompose(read -> change.apply(storedOf(home, name, read))
+                .map(next -> compareAndSet(home, next).thenApply(ConditionalResult::applied))
                 .orElseGet(() -> CompletableFuture.completedFuture(true)));
     }
 
     /** Only for records that nobody holds. */
     void delete(Name name) {
-        await(() -> keyspace().delete(keyOf(name), WriteOptions.defaults()));
+        await(() -> leased().delete(keyOf(name), WriteOptions.defaults()));
     }
 
     /** The pages of all records of entries. It iterates over the whole keyspace. */
     Stream<List<Stored>> pages() {
+        Keyspace home = leased();
         return items().map(items -> items.stream()
-                .map(item -> storedOf(nameIn(item), item.result()))
+                .map(item -> storedOf(home, nameIn(item), item.result()))
                 .toList());
     }
 
     /** Deletes all records, including malformed ones, but passes on those that have a guard or change meanwhile. */
     void clear(Consumer<Name> contended) {
+        Keyspace home = leased();
         items().flatMap(page -> batches(page, PARALLEL_DELETES)).forEach(items -> {
-            List<Stored> records = items.stream().map(this::leniently).toList();
+            List<Stored> records =
+                    items.stream().map(item -> leniently(home, item)).toList();
             List<Optional<CompletionStage<ConditionalResult>>> deletes = records.stream()
                     .map(each -> Optional.of(each.emptied())
                             .filter(it -> it.guard().equals(Guard.NONE))
-                            .map(this::compareAndSet))
+                            .map(it -> compareAndSet(keyspace(), it)))
                     .toList();
             for (int i = 0; i < records.size(); i++) {
                 if (deletes.get(i).filter(CacheStore::isDeleted).isEmpty()) {
@@ -255,25 +271,38 @@ final class CacheStore {
         });
     }
 
-    private Stored leniently(Item item) {
+    private Stored leniently(Keyspace home, Item item) {
+        String keyspace = home.settings().name();
         long version = Expected.versionOf(item.result());
         return item.result()
                 .value()
-                .flatMap(bytes -> Stored.decode(nameIn(item), bytes, version))
-                .orElseGet(() -> new Stored(nameIn(item), Optional.empty(), Stored.NEVER, Guard.NONE, version));
+                .flatMap(bytes -> Stored.decode(nameIn(item), bytes, version, keyspace))
+                .orElseGet(
+                        () -> new Stored(nameIn(item), Optional.empty(), Stored.NEVER, Guard.NONE, version, keyspace));
     }
 
-    private CompletionStage<ConditionalResult> compareAndSet(Stored next) {
+    private CompletionStage<ConditionalResult> compareAndSet(Keyspace home, Stored next) {
         Optional<byte[]> bytes = fitted(next).encode();
-        WriteOptions options = keptUntil(bytes.isEmpty() ? Stored.NEVER : next.neededUntilMillis());
-        return keyspace().compareAndSet(keyOf(next.name()), Expected.version(next.version()), bytes, options);
+        WriteOptions options = keptUntil(home, bytes.isEmpty() ? Stored.NEVER : next.neededUntilMillis());
+        boolean hasMoved =
+                next.version() != 0 && !next.keyspace().equals(home.settings().name());
+        return home.compareAndSet(
+                keyOf(next.name()), Expected.version(hasMoved ? FOREIGN_VERSION : next.version()), bytes, options);
     }
 
-    private WriteOptions keptUntil(long untilMillis) {
+    private WriteOptions keptUntil(Keyspace home, long untilMillis) {
         long ttlMillis = Math.min(TtlLimit.MOST_MILLIS, Math.max(0, untilMillis - host.millis())) + GRACE_MILLIS;
         return WriteOptions.defaults()
                 .withTtlMillis(
-                        untilMillis == Stored.NEVER ? 0 : placement.limit().limited(ttlMillis));
+                        untilMillis == Stored.NEVER
+                                ? 0
+                                : placement.limitOf(home).limited(ttlMillis));
+    }
+
+    /** Where a request may begin now. */
+    private Keyspace leased() {
+        refresh();
+        return keyspace();
     }
 
     private Keyspace keyspace() {
@@ -288,7 +317,7 @@ final class CacheStore {
     }
 
     private Stream<List<Item>> items() {
-        return items(cursor -> await(() -> keyspace().iterate(cursor, ReadOptions.quorum())));
+        return items(cursor -> await(() -> leased().iterate(cursor, ReadOptions.quorum())));
     }
 
     private boolean hasSharedEntries() {
@@ -310,17 +339,17 @@ final class CacheStore {
         return nameOf(Arrays.copyOfRange(item.key(), prefix.length, item.key().length));
     }
 
-    private Stored storedOf(Name name, ReadResult result) {
-        return storedOf(name, result.value(), Expected.versionOf(result));
+    private Stored storedOf(Keyspace home, Name name, ReadResult result) {
+        return storedOf(home, name, result.value(), Expected.versionOf(result));
     }
 
-    private Stored storedOf(Name name, Optional<byte[]> bytes, long version) {
+    private Stored storedOf(Keyspace home, Name name, Optional<byte[]> bytes, long version) {
         if (bytes.isEmpty()) {
             return Stored.absent(name);
         }
-        return Stored.decode(name, bytes.get(), version)
-                .orElseThrow(() ->
-                        new CacheException("Keyspace '" + keyspace().settings().name()
+        return Stored.decode(name, bytes.get(), version, home.settings().name())
+                .orElseThrow(
+                        () -> new CacheException("Keyspace '" + home.settings().name()
                                 + "' has a value under this cache's name that is not a cache entry. Clear the cache."));
     }
 
@@ -338,8 +367,9 @@ final class CacheStore {
     }
 
     private <T> T await(Supplier<CompletionStage<T>> operation) {
-        refresh();
-        return call(() -> Blocking.await(operation.get()));
+        T result = call(() -> Blocking.await(operation.get()));
+        placement.confirm();
+        return result;
     }
 
     private static void run(Runnable operation) {

@@ -22,6 +22,8 @@ final class Entries<K, V> {
         LOADS,
         /** It counts, and calls a processor. */
         PROCESSES,
+        /** The same, but the processor only loads a missing value, so its result is valid even if it is not stored. */
+        FILLS,
         /** It counts, and calls the writer if it changes the entry. */
         READS,
         /** The same, but it does not count. */
@@ -182,7 +184,7 @@ final class Entries<K, V> {
                 }
                 writeThrough(slot, turn);
             }
-            Optional<Runnable> announce = commit(slot, value, turn, startNanos);
+            Optional<Runnable> announce = commit(slot, value, turn, kind, startNanos);
             if (announce.isPresent()) {
                 if (hasLostAWrite && !slot.writes()) {
                     // Below feature level 3, the writer has got a value that the cache never had.
@@ -227,7 +229,9 @@ final class Entries<K, V> {
     }
 
     private boolean callsOut(Slot<K, V> slot, Kind kind) {
-        return kind == Kind.PROCESSES || kind == Kind.LOADS && !slot.existed && integration.readsThrough();
+        return kind == Kind.PROCESSES
+                || kind == Kind.FILLS
+                || kind == Kind.LOADS && !slot.existed && integration.readsThrough();
     }
 
     private void writeThrough(Slot<K, V> slot, Turn turn) {
@@ -239,7 +243,7 @@ final class Entries<K, V> {
     }
 
     /** Returns what counts and announces the change, or empty if the operation must start again. */
-    private Optional<Runnable> commit(Slot<K, V> slot, Optional<byte[]> value, Turn turn, long startNanos) {
+    private Optional<Runnable> commit(Slot<K, V> slot, Optional<byte[]> value, Turn turn, Kind kind, long startNanos) {
         Optional<Hold> hold = turn.hold();
         boolean isChangedByCallback = hold.isPresent() && hold.get().content() != slot.stored;
         Optional<Stored> next = isChangedByCallback && !slot.writes() ? Optional.empty() : successorOf(slot, value);
@@ -252,7 +256,8 @@ final class Entries<K, V> {
             }
             return Optional.of(() -> announce(slot, next.get(), startNanos));
         }
-        if (slot.writes() && hold.isPresent()) {
+        boolean onlyLoads = kind == Kind.FILLS && !integration.hasWriter();
+        if (slot.writes() && hold.isPresent() && !onlyLoads) {
             throw hold.get().lost();
         }
         boolean repeats = hold.isEmpty() && (slot.writes() || value.isPresent());

@@ -144,7 +144,8 @@ final class Hold {
 
     CacheException lost() {
         return new CacheException("This node lost its hold of an entry of cache '" + store.cacheName()
-                + "', because it could not renew it for " + Guard.HOLD_MILLIS + " ms or the keyspace was truncated. "
+                + "', because it could not renew it for " + Guard.HOLD_MILLIS
+                + " ms, the cache moved or its keyspace was truncated. "
                 + (hasCalledWriter
                         ? "The writer was called, and the entry is removed from the cache."
                         : "The operation was not applied; retry."));
@@ -186,7 +187,8 @@ final class Hold {
     }
 
     private static Stored filled(Stored now, Stored next) {
-        Stored whole = new Stored(next.name(), next.value(), next.expiryMillis(), now.guard(), now.version());
+        Stored whole =
+                new Stored(next.name(), next.value(), next.expiryMillis(), now.guard(), now.version(), now.keyspace());
         return now.guard().use() == Guard.Use.OUTDATED ? whole.emptied() : whole;
     }
 
@@ -206,7 +208,7 @@ final class Hold {
 
     /** A node that is cut off acquires no holds, so at most those that it had are being settled. */
     private void settle(Function<Stored, Optional<Stored>> change, long untilMillis) {
-        store.tryChange(name, change).whenComplete((isDone, failure) -> {
+        store.tryChangeAfterMoves(name, change).whenComplete((isDone, failure) -> {
             Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
             if (cause == null && isDone) {
                 return;

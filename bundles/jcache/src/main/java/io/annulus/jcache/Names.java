@@ -43,7 +43,6 @@ final class Names {
         if (store.read(SURVEY).version() != 0) {
             store.delete(SURVEY);
         }
-        store.forgetHome();
     }
 
     /** Runs a pass over all entries, and again if it may have missed one because that moved. */

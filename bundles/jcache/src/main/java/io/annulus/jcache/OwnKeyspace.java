@@ -9,7 +9,6 @@ import io.annulus.spi.health.Blocking;
 import io.annulus.spi.region.Links;
 import io.annulus.spi.ring.AgreedValues;
 import io.annulus.spi.ring.CacheKeyspaces;
-import io.annulus.spi.ring.Generation;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
@@ -99,11 +98,6 @@ final class OwnKeyspace {
         return !links.of(name).isEmpty() || links.homeOf(name).isPresent();
     }
 
-    /** Whether a truncation may have removed the record of a home that other nodes still use. */
-    boolean mayHaveLostRecord() {
-        return Generation.of(agreed(), shared.settings().name()).epoch() != 0;
-    }
-
     /** Twice the TTL leaves room to raise it without a move. */
     Home newHome() {
         return named(
@@ -121,12 +115,14 @@ final class OwnKeyspace {
                         named(isLongEnough ? home.maxTtlMillis() : newHome().maxTtlMillis(), bytes));
     }
 
+    Optional<Keyspace> served(Home home) {
+        return annulus.keyspace(home.keyspace());
+    }
+
     /** Creates the keyspace if this node does not serve it. Other nodes may do so at the same time. */
     Keyspace open(Home home) {
         IllegalStateException refusal = new IllegalStateException("This node does not serve it yet.");
-        for (int attempt = 0;
-                attempt < CREATE_ATTEMPTS && annulus.keyspace(home.keyspace()).isEmpty();
-                attempt++) {
+        for (int attempt = 0; attempt < CREATE_ATTEMPTS && served(home).isEmpty(); attempt++) {
             machine.await(new CompletableFuture<>(), attempt * RETRY_MILLIS);
             try {
                 Blocking.await(annulus.createKeyspace(home.keyspace(), settingsOf(home)));
@@ -134,7 +130,7 @@ final class OwnKeyspace {
                 refusal = e;
             }
         }
-        Optional<Keyspace> served = annulus.keyspace(home.keyspace());
+        Optional<Keyspace> served = served(home);
         if (served.isEmpty()) {
             throw new CacheException(
                     "Keyspace '" + home.keyspace() + "' of cache '" + cacheName

@@ -1,6 +1,7 @@
 package io.annulus.jcache;
 
 import io.annulus.api.AnnulusException;
+import io.annulus.api.ConditionalResult;
 import io.annulus.api.Expected;
 import io.annulus.api.Guarantee;
 import io.annulus.api.GuaranteeNotMetException;
@@ -12,6 +13,7 @@ import io.annulus.spi.health.Blocking;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import javax.cache.CacheException;
@@ -24,6 +26,9 @@ import org.slf4j.LoggerFactory;
  * <p>A reading of that record is a lease: a request may begin in the home that it names for {@link #LEASE_MILLIS}. A node that cannot use the home records
  * another, and nobody uses that until the leases have ended. The new home is empty, so a move loses entries but no removal. A cache never leaves the
  * shared keyspace, where earlier releases and providers without an {@link OwnKeyspace} expect it.
+ *
+ * <p>A truncation removes the record but not its leases, so the first home of a cache is a move too. A node that has used the shared keyspace takes the
+ * cache back there, and {@link #confirm} makes it do so before it acknowledges a request.
  */
 final class Placement {
     private static final Logger LOG = LoggerFactory.getLogger(Placement.class);
@@ -35,8 +40,12 @@ final class Placement {
     private static final long MOST_WAIT_MILLIS = 120_000;
     private static final int MOST_ATTEMPTS = 20;
 
-    /** Its home is unsettled only in another region's copy, where nobody can record one. That gives no lease, because a promotion may come at any time. */
-    private record Reading(Moment sent, Home home, Keyspace keyspace, TtlLimit limit) {
+    /**
+     * Its home is unsettled only in another region's copy, where nobody can record one. That gives no lease, because a promotion may come at any time.
+     *
+     * @param isAssumed whether the record was unreadable, so that this holds only until a truncation
+     */
+    private record Reading(Moment sent, Home home, Keyspace keyspace, TtlLimit limit, boolean isAssumed) {
         boolean covers(Moment begun) {
             return begun.millisSince(sent) < (home.isSettled() ? LEASE_MILLIS : 0);
         }
@@ -54,6 +63,9 @@ final class Placement {
     /** Written by the caller that reads the record, and read by all callers and timers. */
     private volatile Optional<Reading> last = Optional.empty();
 
+    /** The shared keyspace's generation at the last settled home, or else its first. No lease of an earlier one is left. Written and read as {@link #last} is. */
+    private volatile DataGeneration quiet;
+
     Placement(
             Keyspace shared,
             Host machine,
@@ -63,6 +75,7 @@ final class Placement {
             BooleanSupplier hasSharedEntries) {
         this.shared = shared;
         this.sharedLimit = new TtlLimit(shared);
+        this.quiet = DataGeneration.firstOf(shared);
         this.machine = machine;
         this.cacheName = cacheName;
         this.key = key;
@@ -76,7 +89,8 @@ final class Placement {
             return;
         }
         Moment begun = Moment.now(machine);
-        while (last.filter(reading -> reading.covers(begun)).isEmpty()) {
+        while (last.filter(reading -> reading.covers(begun) && (!reading.isAssumed() || quiet.lastsIn(shared)))
+                .isEmpty()) {
             CompletableFuture<Reading> mine = new CompletableFuture<>();
             CompletableFuture<Reading> other = inFlight.compareAndExchange(null, mine);
             if (other == null) {
@@ -90,20 +104,43 @@ final class Placement {
         }
     }
 
+    /** Blocks after a request. Only the shared keyspace can become the home again, so a write there must not go unnoticed after its lease. */
+    void confirm() {
+        try {
+            if (wasShared()) {
+                refresh();
+            }
+        } catch (AnnulusException | CacheException e) {
+            throw new CacheException(
+                    "The keyspace of cache '" + cacheName
+                            + "' was not confirmed after a request. The operation may have been applied; retry.",
+                    e);
+        }
+    }
+
     /** As of the last {@link #refresh}. Never blocks. */
     Keyspace keyspace() {
         return last.map(Reading::keyspace).orElse(shared);
     }
 
-    TtlLimit limit() {
-        return last.map(Reading::limit).orElse(sharedLimit);
+    /** For timers, which cannot {@link #refresh}: the keyspace that the record names now. A home that is not in use yet has no entries, and does not count. */
+    CompletionStage<Keyspace> latestKeyspace() {
+        if (own.isEmpty() || wasShared()) {
+            return CompletableFuture.completedFuture(shared);
+        }
+        return shared.get(key).thenApply(found -> found.value()
+                .map(this::decode)
+                .filter(Home::isSettled)
+                .map(home -> home.isShared()
+                        ? shared
+                        : own.get().served(home).orElseThrow(() -> unresolved("is not served yet")))
+                .orElseGet(this::keyspace));
     }
 
-    /** Removes the record of a destroyed cache, unless other nodes need it to find its keyspace. */
-    void forget() {
-        if (own.isEmpty() && last.isPresent()) {
-            Blocking.await(shared.deleteIf(key, Expected.value(Home.SHARED.encode())));
-        }
+    TtlLimit limitOf(Keyspace keyspace) {
+        return last.filter(reading -> reading.keyspace() == keyspace)
+                .map(Reading::limit)
+                .orElseGet(() -> keyspace == shared ? sharedLimit : new TtlLimit(keyspace));
     }
 
     private void renew(CompletableFuture<Reading> result) {
@@ -119,34 +156,47 @@ final class Placement {
         }
     }
 
-    /** A cache in the shared keyspace stays there, so its entries need not depend on the owners of this record. */
+    /** A cache in the shared keyspace stays there until a truncation, so its entries need not depend on the owners of this record. */
     private Reading readOrKeep() {
         try {
             return read();
         } catch (AnnulusException e) {
-            if (!wasShared()) {
+            if (!wasShared() || !quiet.lastsIn(shared)) {
                 throw e;
             }
             LOG.debug("The home of cache '{}' was not confirmed.", cacheName, e);
-            return new Reading(Moment.now(machine), Home.SHARED, shared, sharedLimit);
+            return new Reading(Moment.now(machine), Home.SHARED, shared, sharedLimit, true);
         }
     }
 
     private Reading read() {
         // Listed before the record is read, so that none of them is a later home.
         List<String> existing = own.map(OwnKeyspace::existing).orElse(List.of());
+        DataGeneration drained = quiet;
+
         for (int attempt = 0; attempt < MOST_ATTEMPTS; attempt++) {
             Moment sent = Moment.now(machine);
+            DataGeneration generation = DataGeneration.of(shared);
             ReadResult found = Blocking.await(shared.get(key));
             Optional<Home> stored = found.value().map(this::decode);
             boolean mayBeCopy = found.receipt().guarantee() == Guarantee.EVENTUAL;
             if (mayBeCopy && wasCopy() && !stored.equals(Optional.of(Home.SHARED))) {
                 return ofCopy(sent);
             }
-            Home next = stored.map(this::successorOf).orElseGet(this::firstHome);
             try {
-                if ((stored.equals(Optional.of(next)) || replace(found, next)) && next.isSettled()) {
-                    return enter(next, sent, existing);
+                if (stored.isEmpty()) {
+                    recordFirstHome(drained);
+                } else if (!stored.get().isSettled()) {
+                    finishMove(found, stored.get());
+                    drained = generation;
+                } else {
+                    Home next = successorOf(stored.get());
+                    if (next.equals(stored.get())) {
+                        Reading reading = enter(next, sent, existing);
+                        quiet = generation;
+                        return reading;
+                    }
+                    replace(Expected.unchanged(found), next);
                 }
             } catch (GuaranteeNotMetException readOnly) {
                 if (!mayBeCopy) {
@@ -159,26 +209,34 @@ final class Placement {
     }
 
     private Reading ofCopy(Moment sent) {
-        return new Reading(sent, Home.SHARED.moving(), shared, sharedLimit);
+        return new Reading(sent, Home.SHARED.moving(), shared, sharedLimit, false);
     }
 
-    private Home firstHome() {
+    /** It skips the wait if no lease can be left. That is checked after the first write, which a truncation may overtake. */
+    private void recordFirstHome(DataGeneration drained) {
         Home home = own.filter(it -> !wasShared() && it.isPossible() && !hasSharedEntries.getAsBoolean())
                 .map(OwnKeyspace::newHome)
                 .orElse(Home.SHARED);
-        return own.filter(it -> !wasShared() && it.mayHaveLostRecord()).isPresent() ? home.moving() : home;
+        boolean hasNoOtherHome = shared.featureLevel() < FeatureLevel.FOURTH;
+        ConditionalResult begun = replace(Expected.version(0), hasNoOtherHome ? home : home.moving());
+        if (!hasNoOtherHome && begun.applied() && drained.lastsIn(shared)) {
+            replace(Expected.version(begun.version()), home);
+        }
+    }
+
+    private void finishMove(ReadResult found, Home home) {
+        machine.await(new CompletableFuture<>(), MOVE_MILLIS);
+        // A node whose lease outlasted a truncation may have written there meanwhile.
+        replace(
+                Expected.unchanged(found),
+                home.isShared() || hasSharedEntries.getAsBoolean() ? Home.SHARED : home.settled());
     }
 
     private Home successorOf(Home home) {
-        if (!home.isSettled()) {
-            machine.await(new CompletableFuture<>(), MOVE_MILLIS);
-            // A node whose lease outlasted a truncation may have written there meanwhile.
-            return home.isShared() || hasSharedEntries.getAsBoolean() ? Home.SHARED : home.settled();
-        }
         if (home.isShared()) {
             return home;
         }
-        boolean needsShared = own.map(OwnKeyspace::isLinked).orElse(true);
+        boolean needsShared = wasShared() || own.map(OwnKeyspace::isLinked).orElse(true);
         Optional<Home> other =
                 needsShared ? Optional.of(Home.SHARED) : own.get().largerThan(home);
         other.ifPresent(any -> LOG.warn(
@@ -191,12 +249,9 @@ final class Placement {
         return other.map(Home::moving).orElse(home);
     }
 
-    /** The TTL overrides a default TTL of the keyspace. */
-    private boolean replace(ReadResult found, Home next) {
-        WriteOptions options =
-                WriteOptions.defaults().withTtlMillis(next.isShared() ? 0 : sharedLimit.limited(TtlLimit.MOST_MILLIS));
-        return Blocking.await(shared.compareAndSet(key, Expected.unchanged(found), Optional.of(next.encode()), options))
-                .applied();
+    private ConditionalResult replace(Expected expected, Home next) {
+        WriteOptions options = WriteOptions.defaults().withTtlMillis(sharedLimit.longest());
+        return Blocking.await(shared.compareAndSet(key, expected, Optional.of(next.encode()), options));
     }
 
     private Reading enter(Home home, Moment sent, List<String> existing) {
@@ -208,7 +263,7 @@ final class Placement {
                 own.get().warnOfOtherSettings(home, keyspace);
             }
         }
-        return new Reading(sent, home, keyspace, keyspace == keyspace() ? limit() : new TtlLimit(keyspace));
+        return new Reading(sent, home, keyspace, limitOf(keyspace), false);
     }
 
     private boolean wasShared() {

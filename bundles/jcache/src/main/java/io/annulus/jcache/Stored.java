@@ -9,8 +9,9 @@ import java.util.Optional;
  *
  * @param value serialized
  * @param version what a write must expect; 0 if there is no record
+ * @param keyspace where it was read, because another may have the same version; empty if it was not read
  */
-record Stored(Name name, Optional<byte[]> value, long expiryMillis, Guard guard, long version) {
+record Stored(Name name, Optional<byte[]> value, long expiryMillis, Guard guard, long version, String keyspace) {
     /** The expiry of an entry that does not expire. */
     static final long NEVER = Long.MAX_VALUE;
 
@@ -18,11 +19,11 @@ record Stored(Name name, Optional<byte[]> value, long expiryMillis, Guard guard,
     private static final byte GUARDED = 2;
 
     static Stored absent(Name name) {
-        return new Stored(name, Optional.empty(), NEVER, Guard.NONE, 0);
+        return new Stored(name, Optional.empty(), NEVER, Guard.NONE, 0, "");
     }
 
     /** Empty if the bytes are not the record of an entry. */
-    static Optional<Stored> decode(Name name, byte[] bytes, long version) {
+    static Optional<Stored> decode(Name name, byte[] bytes, long version, String keyspace) {
         ByteBuffer in = ByteBuffer.wrap(bytes);
         try {
             byte format = in.get();
@@ -40,7 +41,8 @@ record Stored(Name name, Optional<byte[]> value, long expiryMillis, Guard guard,
                     value.length == 0 ? Optional.empty() : Optional.of(value),
                     expiryMillis,
                     guard,
-                    version));
+                    version,
+                    keyspace));
         } catch (BufferUnderflowException | IndexOutOfBoundsException malformed) {
             return Optional.empty();
         }
@@ -100,10 +102,10 @@ record Stored(Name name, Optional<byte[]> value, long expiryMillis, Guard guard,
     }
 
     Stored with(Optional<byte[]> other, long otherExpiryMillis) {
-        return new Stored(name, other, otherExpiryMillis, guard, version);
+        return new Stored(name, other, otherExpiryMillis, guard, version, keyspace);
     }
 
     Stored with(Guard other) {
-        return new Stored(name, value, expiryMillis, other, version);
+        return new Stored(name, value, expiryMillis, other, version, keyspace);
     }
 }

@@ -23,16 +23,21 @@ final class TtlLimit {
 
     long limited(long ttlMillis) {
         KeyspaceSettings settings = keyspace.settings();
-        Reading reading =
-                last.filter(known -> known.settings() == settings).orElseGet(() -> new Reading(settings, mostMillis()));
+        Reading reading = last.filter(known -> known.settings() == settings)
+                .orElseGet(() -> new Reading(settings, setting("maxTtlMillis")));
         last = Optional.of(reading);
         return reading.mostMillis() == 0 ? ttlMillis : Math.min(ttlMillis, reading.mostMillis());
     }
 
+    /** The TTL that keeps a record for as long as possible. It overrides a default TTL. */
+    long longest() {
+        return setting("defaultTtlMillis") == 0 ? 0 : limited(MOST_MILLIS);
+    }
+
     /** A decorator of the keyspace that was written for an earlier release does not tell. The store then refuses a TTL that is too long. */
-    private long mostMillis() {
+    private long setting(String name) {
         try {
-            return Long.parseLong(keyspace.records().configuration().getOrDefault("maxTtlMillis", "0"));
+            return Long.parseLong(keyspace.records().configuration().getOrDefault(name, "0"));
         } catch (UnsupportedOperationException earlierRelease) {
             return 0;
         }

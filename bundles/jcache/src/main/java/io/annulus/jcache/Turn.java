@@ -48,7 +48,8 @@ final class Turn implements AutoCloseable {
                         stored.value(),
                         stored.expiryMillis(),
                         stored.guard().received(),
-                        stored.version())
+                        stored.version(),
+                        stored.keyspace())
                 .at(store.host().millis());
     }
 

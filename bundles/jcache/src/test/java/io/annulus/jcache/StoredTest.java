@@ -28,10 +28,10 @@ class StoredTest {
     void aHeldEntryNeedsNoValueAndADigestCarriesItsKey() {
         Guard guard = new Guard(Guard.Use.WRITING, 3, 4, 5, 6);
         Name digested = Name.digested(Name.CANONICAL, new byte[32], new byte[] {8});
-        assertEquals(GUARDED, hex(new Stored(digested, Optional.empty(), 7, guard, 0)));
+        assertEquals(GUARDED, hex(new Stored(digested, Optional.empty(), 7, guard, 0, "")));
 
         Stored read = decode(GUARDED).orElseThrow();
-        assertEquals(new Stored(read.name(), Optional.empty(), 7, guard, 9), read);
+        assertEquals(new Stored(read.name(), Optional.empty(), 7, guard, 9, "jcache"), read);
         assertArrayEquals(digested.key(), read.name().key());
     }
 
@@ -50,6 +50,6 @@ class StoredTest {
     }
 
     private static Optional<Stored> decode(String hex) {
-        return Stored.decode(NAME, HEX.parseHex(hex), 9);
+        return Stored.decode(NAME, HEX.parseHex(hex), 9, "jcache");
     }
 }

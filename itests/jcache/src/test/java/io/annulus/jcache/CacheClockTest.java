@@ -26,6 +26,8 @@ class CacheClockTest {
                                 CreatedExpiryPolicy.factoryOf(new Duration(TimeUnit.SECONDS, policySeconds))));
         cache.put("a", "0");
         ring.emptyAndChange("maxTtlMillis", "10000");
+        // The lease ends, so the pause after the truncation comes before the put.
+        ring.host.pass(1_000);
 
         cache.put("a", "1");
 

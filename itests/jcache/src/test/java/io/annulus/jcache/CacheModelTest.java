@@ -28,8 +28,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Random operations with a loader and a writer on one database, under kills and partitions. {@code annulus.jcache.seeds} sets the number of seeds, and
- * {@code annulus.seed} the first.
+ * Random operations with a loader and a writer on one database, under kills and partitions, and those of {@link MixedProviders}.
+ * {@code annulus.jcache.seeds} sets the number of seeds, and {@code annulus.seed} the first.
  */
 class CacheModelTest {
     private static final List<String> KEYS = List.of("a", "b", "c", "d");
@@ -78,6 +78,19 @@ class CacheModelTest {
         }
         Cache<String, String> cache = ring.cache(0, new Database(rows, (key, effect) -> effect.run()).configuration());
         KEYS.forEach(key -> assertEquals(rows.get(key), cache.get(key), key));
+    }
+
+    @ParameterizedTest(name = "seed {0}")
+    @MethodSource("seeds")
+    void noReadMissesAnEvictionWhileTheCacheIsDestroyedTruncatedAndMoved(long seed) {
+        ring = new CacheRing(seed);
+        random = new Random(new SplittableRandom(seed).nextLong());
+
+        int hits = IntStream.range(0, 2)
+                .map(round -> new MixedProviders(ring, random, "rows" + round).run())
+                .sum();
+
+        assertTrue(hits > 0, "no hit was checked");
     }
 
     private void runRound() {

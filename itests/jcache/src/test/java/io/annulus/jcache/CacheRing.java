@@ -6,6 +6,7 @@ import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.Receipt;
 import io.annulus.api.StoreClosedException;
 import io.annulus.api.admin.FeatureLevel;
+import io.annulus.api.bulk.Records;
 import io.annulus.rig.sim.SimulatedRing;
 import io.annulus.simulator.SimulatedNode;
 import io.annulus.simulator.SimulatedWorld;
@@ -36,6 +37,9 @@ final class CacheRing {
 
     /** How long the result of each read takes to reach its caller. */
     LongSupplier readDelayMillis = () -> 0;
+
+    /** What happens once before the next of the {@link #requests} with that text. */
+    final Map<String, Runnable> beforeNext = new HashMap<>();
 
     private final SimulatedRing nodes;
     private final Map<Integer, List<CompletableFuture<?>>> callsOfIncarnation = new HashMap<>();
@@ -110,24 +114,33 @@ final class CacheRing {
     }
 
     private Keyspace waiting(int node, Keyspace real) {
+        return waiting(node, real, Keyspace.class, real);
+    }
+
+    private <T> T waiting(int node, Keyspace real, Class<T> type, T target) {
         List<CompletableFuture<?>> calls = callsOfIncarnation.computeIfAbsent(node, any -> new ArrayList<>());
-        return (Keyspace) Proxy.newProxyInstance(
-                getClass().getClassLoader(), new Class<?>[] {Keyspace.class}, (proxy, method, arguments) -> {
+        return type.cast(Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
+                    if (method.getReturnType() == Records.class) {
+                        return waiting(node, real, Records.class, real.records());
+                    }
                     if (method.getReturnType() != CompletionStage.class) {
-                        return method.invoke(real, arguments);
+                        return method.invoke(target, arguments);
                     }
                     if (callsOfIncarnation.get(node) != calls) {
                         return CompletableFuture.failedFuture(killed());
                     }
-                    requests.add(method.getName() + " " + real.settings().name());
+                    String request = method.getName() + " " + real.settings().name();
+                    Optional.ofNullable(beforeNext.remove(request)).ifPresent(Runnable::run);
+                    requests.add(request);
                     conditionalWrites += method.getName().equals("compareAndSet") ? 1 : 0;
                     CompletableFuture<?> call = method.getName().equals("confirmedTime")
                             ? host.joinable(real.confirmedTime().thenApply(host::withSkips))
-                            : host.joinable((CompletionStage<?>) method.invoke(real, arguments));
+                            : host.joinable((CompletionStage<?>) method.invoke(target, arguments));
                     calls.removeIf(CompletableFuture::isDone);
                     calls.add(call);
                     return method.getName().equals("get") ? delayed(call, readDelayMillis.getAsLong()) : call;
-                });
+                }));
     }
 
     private CompletableFuture<?> delayed(CompletableFuture<?> call, long millis) {

@@ -73,7 +73,7 @@ class StoredCachesTest {
 
         assertNull(surveyed.get(SHARING));
         surveyed.getCacheManager().destroyCache("rows");
-        assertEquals(Set.of(), records(ring.keyspace(0)));
+        assertEquals(Set.of("AHJvd3MAAmg=\tBAAAAAAAAAAAAAAAAA=="), records(ring.keyspace(0)), "only the home stays");
     }
 
     @Test

@@ -1,0 +1,34 @@
+package io.annulus.jcache;
+
+import io.annulus.api.Keyspace;
+import io.annulus.api.ring.Token;
+import io.annulus.spi.health.Blocking;
+import java.nio.charset.StandardCharsets;
+
+/**
+ * Identifies a keyspace's data between two truncations, without access to the ring.
+ *
+ * @param id as in {@link io.annulus.api.bulk.DataIdentity}; 0 if a decorator of the keyspace does not report it
+ */
+record DataGeneration(long id) {
+    /** What this node serves now. It blocks, but sends no message. */
+    static DataGeneration of(Keyspace keyspace) {
+        try {
+            return new DataGeneration(
+                    Blocking.await(keyspace.records().identity()).generation());
+        } catch (UnsupportedOperationException earlierRelease) {
+            return new DataGeneration(0);
+        }
+    }
+
+    /** What the store reports before any truncation. If it derived another id, new caches would only wait needlessly. */
+    static DataGeneration firstOf(Keyspace keyspace) {
+        return new DataGeneration(Token.of((keyspace.settings().name() + " 0").getBytes(StandardCharsets.UTF_8))
+                .high());
+    }
+
+    /** False if that is unknown. */
+    boolean lastsIn(Keyspace keyspace) {
+        return id != 0 && equals(of(keyspace));
+    }
+}
