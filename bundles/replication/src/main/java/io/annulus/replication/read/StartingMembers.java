@@ -17,6 +17,7 @@ import java.util.Map;
 final class StartingMembers {
 
     private static final long PROBE_NANOS = 50_000_000L;
+    private static final int PROBE_TIMEOUT_MILLIS = 5_000;
 
     /** No keyspace has this name, so the probe reads nothing. Its rejection proves that requests and replies get through. */
     private static final String NO_KEYSPACE = "_probe";
@@ -59,6 +60,10 @@ final class StartingMembers {
         if (!probe.isSent) {
             probe.isSent = true;
             probe.requestId = node.requests().register(member.node(), reply -> starting.remove(member.node()));
+            node.after(PROBE_TIMEOUT_MILLIS, () -> {
+                forget(probe);
+                probe.isSent = false;
+            });
         }
         probe.sentNanos = node.now();
         node.send(member, new ReadRequest(probe.requestId, node.ring().epoch(), NO_KEYSPACE, true, new byte[1]));
