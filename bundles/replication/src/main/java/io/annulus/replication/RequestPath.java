@@ -189,7 +189,7 @@ final class RequestPath {
         cutoffs = new Cutoffs(node, versioning, new BallotFloors(storage.system()));
         leases = new NodeLeases(node, environment.rings(), storage);
         consensus = new Consensus(
-                node, new VoteRecords(node, versioning, reads), local, cutoffs, retention, leases, admission);
+                node, new VoteRecords(node, versioning, reads::order), local, cutoffs, retention, leases, admission);
         operations = new Operations(node, admission, discards::count, writeIds);
         pages = new Pages(node, reads, consensus, versioning);
         protocols = newProtocols(writeIds);

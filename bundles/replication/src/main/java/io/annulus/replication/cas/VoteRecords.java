@@ -6,7 +6,6 @@ import io.annulus.api.ring.RingMember;
 import io.annulus.api.version.CorruptRecordException;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Placement;
-import io.annulus.replication.read.Reads;
 import io.annulus.spi.consensus.AcceptorState;
 import io.annulus.spi.consensus.KeyBallot;
 import io.annulus.spi.consensus.KeyValue;
@@ -18,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -33,11 +33,12 @@ public final class VoteRecords {
 
     private final NodeContext node;
     private final RecordFormat records;
-    private final Reads reads;
+    private final Function<List<RingMember>, int[]> order;
     private final Set<String> withLargeValues = new HashSet<>();
 
-    public VoteRecords(NodeContext node, RecordFormat records, Reads reads) {
-        this.reads = reads;
+    /** @param order gives the indices of the reachable owners, best first */
+    public VoteRecords(NodeContext node, RecordFormat records, Function<List<RingMember>, int[]> order) {
+        this.order = order;
         this.node = node;
         this.records = records;
     }
@@ -61,7 +62,7 @@ public final class VoteRecords {
         if (!withLargeValues.contains(keyspace) || node.ring().featureLevel() < FeatureLevel.FOURTH) {
             return Optional.empty();
         }
-        return Arrays.stream(reads.order(placement.readers()))
+        return Arrays.stream(order.apply(placement.readers()))
                 .mapToObj(placement.readers()::get)
                 .filter(node::isResponsive)
                 .findFirst();
