@@ -15,7 +15,7 @@ import org.luaj.vm2.lib.jse.JseMathLib;
 /** The libraries {@code math} of Lua 5.1 and {@code bit} of Redis. */
 final class MathFunctions {
     private static final String FROM_LUAJ =
-            "abs acos asin atan atan2 ceil cos cosh deg exp floor frexp ldexp log max min modf pow rad sin sinh sqrt tan tanh";
+            "abs acos asin atan atan2 ceil cos cosh deg exp floor frexp log max min modf pow rad sin sinh sqrt tan tanh";
 
     private MathFunctions() {}
 
@@ -30,6 +30,7 @@ final class MathFunctions {
         LuaValue remainder = numeric(args -> valueOf(args.checkdouble(1) % args.checkdouble(2)));
         return math.with("fmod", remainder)
                 .with("mod", remainder)
+                .with("ldexp", numeric(args -> valueOf(Math.scalb(args.checkdouble(1), args.checkint(2)))))
                 .with("log10", numeric(args -> valueOf(Math.log10(args.checkdouble(1)))))
                 .with("random", MathFunctions::random)
                 .with("randomseed", args -> {
