@@ -115,7 +115,6 @@
       <groupId>io.annulus</groupId>
       <artifactId>annulus-slf4j</artifactId>
       <version>${project.version}</version>
-      <type>pom</type>
     </dependency>
     <!-- Only so that javac finds the annotations that our classes carry. -->
     <dependency>

@@ -197,7 +197,7 @@
         <artifactId>maven-dependency-plugin</artifactId>
         <configuration>
           <stripVersion>true</stripVersion>
-          <excludeTypes>pom</excludeTypes>
+          <excludeArtifactIds>annulus-slf4j</excludeArtifactIds>
           <overWriteReleases>true</overWriteReleases>
           <overWriteSnapshots>true</overWriteSnapshots>
         </configuration>
