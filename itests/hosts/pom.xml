@@ -232,7 +232,7 @@
             </goals>
             <configuration>
               <includeGroupIds>io.annulus,org.apache.felix,org.osgi,org.slf4j</includeGroupIds>
-              <excludeArtifactIds>annulus-embedded,annulus-support,org.apache.felix.framework,osgi.annotation</excludeArtifactIds>
+              <excludeArtifactIds>annulus-embedded,annulus-slf4j,annulus-support,org.apache.felix.framework,osgi.annotation</excludeArtifactIds>
               <outputDirectory>${project.build.directory}/jars/bundles</outputDirectory>
             </configuration>
           </execution>
