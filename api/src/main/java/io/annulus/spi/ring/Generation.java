@@ -58,6 +58,12 @@ public record Generation(long epoch, long millis, Cause cause) {
         return new WireName(keyspace, epoch, 0).toString();
     }
 
+    /** The number that {@code DataIdentity} reports for this generation of a keyspace. */
+    public long id(String wireName) {
+        byte[] text = (wireName + " " + millis).getBytes(StandardCharsets.UTF_8);
+        return Token.of(text).high();
+    }
+
     public AgreedValues addTo(AgreedValues agreed, String keyspace) {
         return agreed.with(PREFIX + keyspace, epoch + " " + millis + " " + cause);
     }

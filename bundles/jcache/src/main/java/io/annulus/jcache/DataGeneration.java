@@ -1,9 +1,8 @@
 package io.annulus.jcache;
 
 import io.annulus.api.Keyspace;
-import io.annulus.api.ring.Token;
 import io.annulus.spi.health.Blocking;
-import java.nio.charset.StandardCharsets;
+import io.annulus.spi.ring.Generation;
 
 /**
  * Identifies a keyspace's data between two truncations, without access to the ring.
@@ -21,10 +20,9 @@ record DataGeneration(long id) {
         }
     }
 
-    /** What the store reports before any truncation. If it derived another id, new caches would only wait needlessly. */
+    /** What the store reports before any truncation. */
     static DataGeneration firstOf(Keyspace keyspace) {
-        return new DataGeneration(Token.of((keyspace.settings().name() + " 0").getBytes(StandardCharsets.UTF_8))
-                .high());
+        return new DataGeneration(Generation.FIRST.id(keyspace.settings().name()));
     }
 
     /** False if that is unknown. */

@@ -187,8 +187,7 @@ public final class KeyspaceRecords implements Records, OnDisk {
         Ring ring = caller.node().ring().state().ring().orElseThrow();
         long restoredMillis = new LeaseBreaks(ring.agreed()).restoredMillis();
         return new DataIdentity(
-                hashOf(keyspace.wireName() + " "
-                        + Generation.of(ring.agreed(), keyspace.name()).millis()),
+                Generation.of(ring.agreed(), keyspace.name()).id(keyspace.wireName()),
                 ring.members().stream()
                         .map(member -> hashOf(member.storeId() + " " + member.endpoint() + " " + restoredMillis))
                         .toList());
