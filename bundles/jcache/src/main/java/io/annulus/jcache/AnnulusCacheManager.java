@@ -83,7 +83,11 @@ public final class AnnulusCacheManager implements CacheManager {
                 this,
                 name,
                 own,
-                storeOf(name, () -> longestMillis(own), near),
+                storeOf(
+                        name,
+                        () -> longestMillis(own),
+                        near,
+                        own.getCacheLoaderFactory() != null || own.isWriteThrough()),
                 new Serializer(loader, allowed, List.of(own.getKeyType(), own.getValueType())));
         caches.put(name, cache);
         return cache;
@@ -113,7 +117,7 @@ public final class AnnulusCacheManager implements CacheManager {
     @Override
     public void destroyCache(String name) {
         find(name).ifPresent(AnnulusCache::close);
-        Names.destroy(storeOf(name, () -> 0, Optional.empty()));
+        Names.destroy(storeOf(name, () -> 0, Optional.empty(), false));
     }
 
     @Override
@@ -148,12 +152,12 @@ public final class AnnulusCacheManager implements CacheManager {
         caches.remove(cache.getName(), cache);
     }
 
-    private CacheStore storeOf(String name, LongSupplier ttlMillis, Optional<NearCache> near) {
+    private CacheStore storeOf(String name, LongSupplier ttlMillis, Optional<NearCache> near, boolean hasDatabase) {
         String scope = uri.equals(AnnulusCachingProvider.DEFAULT_URI) ? "" : uri.toString();
         Optional<OwnKeyspace> own = provider.allowance()
                 .map(allowance ->
                         new OwnKeyspace(allowance, keyspace, provider.host(), scope, name, ttlMillis.getAsLong()));
-        return new CacheStore(keyspace, provider.host(), scope, name, own, near);
+        return new CacheStore(keyspace, provider.host(), scope, name, own, near, hasDatabase);
     }
 
     /** Any other factory creates a policy for each call, which would have to be closed. */

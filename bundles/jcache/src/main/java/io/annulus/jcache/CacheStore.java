@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -46,6 +47,27 @@ final class CacheStore {
         }
     }
 
+    private final class InShared implements Placement.SharedEntries {
+        @Override
+        public boolean exist() {
+            return keys().findAny().isPresent();
+        }
+
+        @Override
+        public void deleteWhile(BooleanSupplier condition) {
+            keys().map(key -> Map.entry(key, Expected.unchanged(Blocking.await(shared.get(key)))))
+                    .takeWhile(any -> condition.getAsBoolean())
+                    .forEach(read -> Blocking.await(shared.compareAndSet(
+                            read.getKey(), read.getValue(), Optional.empty(), WriteOptions.defaults())));
+        }
+
+        private Stream<byte[]> keys() {
+            return items(cursor -> Blocking.await(shared.iterate(cursor.keysOnly(), ReadOptions.quorum())))
+                    .flatMap(List::stream)
+                    .map(Item::key);
+        }
+    }
+
     private static final int MOST_PREFIX_BYTES = 900;
     private static final int BATCH_KEYS = 1_024;
     private static final int PARALLEL_DELETES = 32;
@@ -57,6 +79,7 @@ final class CacheStore {
     private static final long FOREIGN_VERSION = Long.MAX_VALUE;
 
     private static final Name HOME = new Name(ByteBuffer.wrap(new byte[] {Name.SURVEY, 'h'}), new byte[0]);
+    private static final Name USED = new Name(ByteBuffer.wrap(new byte[] {Name.SURVEY, 'u'}), new byte[0]);
 
     private final Keyspace shared;
     private final ClusterHost host;
@@ -64,17 +87,21 @@ final class CacheStore {
     private final Optional<NearCache> near;
     private final String cacheName;
     private final byte[] prefix;
+    private final boolean hasDatabase;
 
+    /** @param hasDatabase whether the cache has a loader or a writer on this node */
     CacheStore(
             Keyspace shared,
             Host host,
             String scope,
             String name,
             Optional<OwnKeyspace> own,
-            Optional<NearCache> near) {
+            Optional<NearCache> near,
+            boolean hasDatabase) {
         this.shared = shared;
         this.host = new ClusterHost(host, shared);
         this.near = near;
+        this.hasDatabase = hasDatabase;
         this.cacheName = name;
         this.prefix = (scope + '\0' + name + '\0').getBytes(StandardCharsets.UTF_8);
         if (prefix.length > MOST_PREFIX_BYTES || name.indexOf('\0') >= 0) {
@@ -82,7 +109,7 @@ final class CacheStore {
                     "Cache name '" + name + "' is invalid. With the manager's URI it may have " + MOST_PREFIX_BYTES
                             + " bytes, and no NUL character.");
         }
-        this.placement = new Placement(shared, host, name, keyOf(HOME), own, this::hasSharedEntries);
+        this.placement = new Placement(shared, this.host, name, keyOf(HOME), keyOf(USED), own, new InShared());
     }
 
     static <T> Stream<List<T>> batches(List<T> all) {
@@ -181,8 +208,11 @@ final class CacheStore {
     }
 
     /** Stores a record if the key still has its version. A value that leaves no room for a guard is stored without it. */
-    Attempt write(Stored next) {
+    Attempt write(Stored wanted) {
         Keyspace home = leased();
+        Stored next = wanted.value().isPresent() || wanted.guard().isHeld()
+                ? wanted.with(wanted.guard().doubting(doubtMillis()))
+                : wanted;
         ConditionalResult result = await(() -> compareAndSet(home, next));
         invalidateNear(next.name());
         Optional<byte[]> current = result.applied() ? fitted(next).encode() : result.current();
@@ -190,7 +220,7 @@ final class CacheStore {
     }
 
     /**
-     * Changes a record in one consensus round, whose first phase shows it. False if nothing was written, because the record is guarded or malformed, or
+     * Changes a record in one consensus round, whose first phase shows it. False if nothing was written, because the record has or needs a guard, is malformed, or
      * the change is empty.
      *
      * @param untilMillis no earlier than the expiry of the changed record
@@ -206,6 +236,9 @@ final class CacheStore {
                 .encode();
         try {
             Keyspace home = leased();
+            if (doubtMillis() != 0) {
+                return false;
+            }
             await(() -> home.update(keyOf(name), merge, ReadOptions.defaults(), keptUntil(home, untilMillis)));
             return true;
         } catch (Declined e) {
@@ -220,7 +253,10 @@ final class CacheStore {
 
     /** As {@link #tryChange(Name, Function)}, but it follows a move that no caller on this node has noticed. */
     CompletionStage<Boolean> tryChangeAfterMoves(Name name, Function<Stored, Optional<Stored>> change) {
-        return placement.latestKeyspace().thenCompose(home -> tryChange(home, name, change));
+        return placement
+                .latestKeyspace()
+                .thenCompose(home -> tryChange(home, name, change))
+                .thenCompose(isDone -> isDone ? placement.tryConfirm() : CompletableFuture.completedFuture(false));
     }
 
     private CompletionStage<Boolean> tryChange(Keyspace home, Name name, Function<Stored, Optional<Stored>> change) {
@@ -299,6 +335,12 @@ final class CacheStore {
                                 : placement.limitOf(home).limited(ttlMillis));
     }
 
+    /** The doubt that a record written now must carry, or 0. */
+    private long doubtMillis() {
+        long endMillis = hasDatabase ? call(placement::doubtMillis) : 0;
+        return endMillis > host.millis() ? endMillis : 0;
+    }
+
     /** Where a request may begin now. */
     private Keyspace leased() {
         refresh();
@@ -318,11 +360,6 @@ final class CacheStore {
 
     private Stream<List<Item>> items() {
         return items(cursor -> await(() -> leased().iterate(cursor, ReadOptions.quorum())));
-    }
-
-    private boolean hasSharedEntries() {
-        return items(cursor -> Blocking.await(shared.iterate(cursor.keysOnly(), ReadOptions.quorum())))
-                .anyMatch(page -> !page.isEmpty());
     }
 
     private Stream<List<Item>> items(Function<Cursor, Chunk<Item>> read) {

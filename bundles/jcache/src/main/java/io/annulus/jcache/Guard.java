@@ -35,6 +35,11 @@ record Guard(Use use, long holder, long untilMillis, long next, long doubtMillis
         return new Guard(Use.values()[in.get()], in.getLong(), in.getLong(), in.getLong(), in.getLong());
     }
 
+    /** The end of the doubt about holds that were erased at a time. A holder may call its writer until it would have to renew. */
+    static long doubtAfterLoss(long lostMillis) {
+        return lostMillis + HOLD_MILLIS + DOUBT_MILLIS;
+    }
+
     void write(ByteBuffer out) {
         out.put((byte) use.ordinal())
                 .putLong(holder)
@@ -63,6 +68,10 @@ record Guard(Use use, long holder, long untilMillis, long next, long doubtMillis
     /** A use never gets weaker during a hold. */
     Guard atLeast(Use other) {
         return new Guard(use.compareTo(other) < 0 ? other : use, holder, untilMillis, next, doubtMillis);
+    }
+
+    Guard doubting(long endMillis) {
+        return new Guard(use, holder, untilMillis, next, Math.max(doubtMillis, endMillis));
     }
 
     Guard followedBy(long id) {

@@ -5,10 +5,12 @@ import io.annulus.api.Keyspace;
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.admin.FeatureLevel;
 import io.annulus.api.ring.Ring;
+import io.annulus.spi.consensus.AcceptedLosses;
 import io.annulus.spi.health.Blocking;
 import io.annulus.spi.region.Links;
 import io.annulus.spi.ring.AgreedValues;
 import io.annulus.spi.ring.CacheKeyspaces;
+import io.annulus.spi.ring.Generation;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
@@ -98,6 +100,15 @@ final class OwnKeyspace {
         return !links.of(name).isEmpty() || links.homeOf(name).isPresent();
     }
 
+    boolean mayHaveLostHome() {
+        return AcceptedLosses.lastEpoch(agreed(), shared.settings().name()) != 0;
+    }
+
+    /** When the keyspace was last truncated or created again, or 0. */
+    long emptiedMillis(Home home) {
+        return Generation.of(agreed(), home.keyspace()).millis();
+    }
+
     /** Twice the TTL leaves room to raise it without a move. */
     Home newHome() {
         return named(
@@ -181,7 +192,12 @@ final class OwnKeyspace {
     }
 
     private Home named(long maxTtlMillis, int maxValueBytes) {
-        return new Home(true, maxTtlMillis, maxValueBytes, stem + HexFormat.of().toHexDigits((int) machine.newId()));
+        return new Home(
+                Home.State.SETTLED,
+                maxTtlMillis,
+                maxValueBytes,
+                0,
+                stem + HexFormat.of().toHexDigits((int) machine.newId()));
     }
 
     private Map<String, String> settingsOf(Home home) {

@@ -27,10 +27,18 @@ import org.slf4j.LoggerFactory;
  * another, and nobody uses that until the leases have ended. The new home is empty, so a move loses entries but no removal. A cache never leaves the
  * shared keyspace, where earlier releases and providers without an {@link OwnKeyspace} expect it.
  *
- * <p>A truncation removes the record but not its leases, so the first home of a cache is a move too. A node that has used the shared keyspace takes the
+ * <p>A truncation, a deletion or a loss removes the record but not its leases, so the first home of a cache is a move too. A node that has used the shared keyspace takes the
  * cache back there, and {@link #confirm} makes it do so before it acknowledges a request.
  */
 final class Placement {
+    /** The cache's entries in the shared keyspace. Both methods block for a scan. */
+    interface SharedEntries {
+        boolean exist();
+
+        /** Deletes each record that was read while the condition still held. */
+        void deleteWhile(BooleanSupplier condition);
+    }
+
     private static final Logger LOG = LoggerFactory.getLogger(Placement.class);
     private static final long LEASE_MILLIS = 1_000;
 
@@ -53,11 +61,13 @@ final class Placement {
 
     private final Keyspace shared;
     private final TtlLimit sharedLimit;
+    private final ClusterHost cluster;
     private final Host machine;
     private final String cacheName;
     private final byte[] key;
+    private final byte[] markKey;
     private final Optional<OwnKeyspace> own;
-    private final BooleanSupplier hasSharedEntries;
+    private final SharedEntries sharedEntries;
     private final AtomicReference<CompletableFuture<Reading>> inFlight = new AtomicReference<>();
 
     /** Written by the caller that reads the record, and read by all callers and timers. */
@@ -68,19 +78,22 @@ final class Placement {
 
     Placement(
             Keyspace shared,
-            Host machine,
+            ClusterHost cluster,
             String cacheName,
             byte[] key,
+            byte[] markKey,
             Optional<OwnKeyspace> own,
-            BooleanSupplier hasSharedEntries) {
+            SharedEntries sharedEntries) {
         this.shared = shared;
         this.sharedLimit = new TtlLimit(shared);
         this.quiet = DataGeneration.firstOf(shared);
-        this.machine = machine;
+        this.cluster = cluster;
+        this.machine = cluster.machine();
         this.cacheName = cacheName;
         this.key = key;
+        this.markKey = markKey;
         this.own = own;
-        this.hasSharedEntries = hasSharedEntries;
+        this.sharedEntries = sharedEntries;
     }
 
     /** Blocks until the lease covers a request that begins now. Concurrent callers share one reading, and its failure. */
@@ -137,6 +150,39 @@ final class Placement {
                 .orElseGet(this::keyspace));
     }
 
+    /** As {@link #confirm}, for timers. It only begins the move back to the shared keyspace. False if the record changed meanwhile. */
+    CompletionStage<Boolean> tryConfirm() {
+        if (!wasShared()) {
+            return CompletableFuture.completedFuture(true);
+        }
+        return shared.get(key).thenCompose(found -> found.value()
+                .map(this::decode)
+                .filter(home -> home.isSettled() && !home.isShared())
+                .map(any -> write(
+                                key,
+                                Expected.unchanged(found),
+                                Home.SHARED.moving().encode())
+                        .thenApply(ConditionalResult::applied))
+                .orElseGet(() -> CompletableFuture.completedFuture(true)));
+    }
+
+    /** Until when a writer whose hold the present home lacks may change the database. Call it after {@link #refresh}. It blocks, but sends no message. */
+    long doubtMillis() {
+        // Read first, because a renewal sets it last.
+        DataGeneration known = quiet;
+        Optional<Home> home = last.map(Reading::home).filter(Home::isSettled);
+        if (home.isEmpty() || shared.featureLevel() < FeatureLevel.FOURTH) {
+            return 0;
+        }
+        if (home.get().isShared()) {
+            return known.equals(DataGeneration.of(shared))
+                    ? home.get().doubtMillis()
+                    : Guard.doubtAfterLoss(cluster.millis());
+        }
+        return Math.max(
+                home.get().doubtMillis(), Guard.doubtAfterLoss(own.orElseThrow().emptiedMillis(home.get())));
+    }
+
     TtlLimit limitOf(Keyspace keyspace) {
         return last.filter(reading -> reading.keyspace() == keyspace)
                 .map(Reading::limit)
@@ -165,7 +211,7 @@ final class Placement {
                 throw e;
             }
             LOG.debug("The home of cache '{}' was not confirmed.", cacheName, e);
-            return new Reading(Moment.now(machine), Home.SHARED, shared, sharedLimit, true);
+            return new Reading(Moment.now(machine), last.orElseThrow().home(), shared, sharedLimit, true);
         }
     }
 
@@ -180,7 +226,7 @@ final class Placement {
             ReadResult found = Blocking.await(shared.get(key));
             Optional<Home> stored = found.value().map(this::decode);
             boolean mayBeCopy = found.receipt().guarantee() == Guarantee.EVENTUAL;
-            if (mayBeCopy && wasCopy() && !stored.equals(Optional.of(Home.SHARED))) {
+            if (mayBeCopy && wasCopy() && stored.filter(Home::isFinal).isEmpty()) {
                 return ofCopy(sent);
             }
             try {
@@ -193,6 +239,7 @@ final class Placement {
                     Home next = successorOf(stored.get());
                     if (next.equals(stored.get())) {
                         Reading reading = enter(next, sent, existing);
+                        last = Optional.of(reading);
                         quiet = generation;
                         return reading;
                     }
@@ -209,27 +256,40 @@ final class Placement {
     }
 
     private Reading ofCopy(Moment sent) {
-        return new Reading(sent, Home.SHARED.moving(), shared, sharedLimit, false);
+        return new Reading(sent, Home.SHARED.proposed(), shared, sharedLimit, false);
     }
 
     /** It skips the wait if no lease can be left. That is checked after the first write, which a truncation may overtake. */
     private void recordFirstHome(DataGeneration drained) {
-        Home home = own.filter(it -> !wasShared() && it.isPossible() && !hasSharedEntries.getAsBoolean())
+        Home home = own.filter(it -> !wasShared() && it.isPossible() && !sharedEntries.exist())
                 .map(OwnKeyspace::newHome)
                 .orElse(Home.SHARED);
         boolean hasNoOtherHome = shared.featureLevel() < FeatureLevel.FOURTH;
-        ConditionalResult begun = replace(Expected.version(0), hasNoOtherHome ? home : home.moving());
-        if (!hasNoOtherHome && begun.applied() && drained.lastsIn(shared)) {
+        ConditionalResult begun = replace(Expected.version(0), hasNoOtherHome ? home : home.proposed());
+        boolean isNew = begun.applied()
+                && markFirstUse()
+                && own.filter(OwnKeyspace::mayHaveLostHome).isEmpty();
+        if (!hasNoOtherHome && isNew && drained.lastsIn(shared)) {
             replace(Expected.version(begun.version()), home);
         }
     }
 
+    /** False if the cache has had a home, whose record is gone. Under a greatest TTL that is usual, and no other home is possible. */
+    private boolean markFirstUse() {
+        return sharedLimit.limited(Stored.NEVER) != Stored.NEVER
+                || Blocking.await(write(markKey, Expected.version(0), new byte[] {0}))
+                        .applied();
+    }
+
     private void finishMove(ReadResult found, Home home) {
         machine.await(new CompletableFuture<>(), MOVE_MILLIS);
-        // A node whose lease outlasted a truncation may have written there meanwhile.
-        replace(
-                Expected.unchanged(found),
-                home.isShared() || hasSharedEntries.getAsBoolean() ? Home.SHARED : home.settled());
+        if (home.state() == Home.State.MOVING && home.isShared()) {
+            // Unconfirmed writes may be left there, which have missed all removals since.
+            sharedEntries.deleteWhile(() -> Blocking.await(shared.get(key)).tag() == found.tag());
+        }
+        // A node whose lease outlasted the record may have written there meanwhile.
+        boolean staysShared = home.state() == Home.State.PROPOSED && !home.isShared() && sharedEntries.exist();
+        replace(Expected.unchanged(found), (staysShared ? Home.SHARED : home).moved(cluster.millis()));
     }
 
     private Home successorOf(Home home) {
@@ -250,8 +310,12 @@ final class Placement {
     }
 
     private ConditionalResult replace(Expected expected, Home next) {
+        return Blocking.await(write(key, expected, next.encode()));
+    }
+
+    private CompletionStage<ConditionalResult> write(byte[] target, Expected expected, byte[] value) {
         WriteOptions options = WriteOptions.defaults().withTtlMillis(sharedLimit.longest());
-        return Blocking.await(shared.compareAndSet(key, expected, Optional.of(next.encode()), options));
+        return shared.compareAndSet(target, expected, Optional.of(value), options);
     }
 
     private Reading enter(Home home, Moment sent, List<String> existing) {
@@ -267,7 +331,7 @@ final class Placement {
     }
 
     private boolean wasShared() {
-        return last.filter(reading -> reading.home().equals(Home.SHARED)).isPresent();
+        return last.filter(reading -> reading.home().isFinal()).isPresent();
     }
 
     private boolean wasCopy() {

@@ -9,6 +9,7 @@
  * 1, SHA-256           of the canonical form of any other key
  * 2                    not an entry: its value is 0 if no object key has one of the first two forms, else 1
  * 2, 'h'               not an entry: the cache's home, always in the provider's shared keyspace
+ * 2, 'u'               not an entry: the byte 0 beside the home, which tells a deleted home from a new cache
  * </pre>
  *
  * <p>Its record is big endian:
@@ -27,10 +28,11 @@
  * <p>The record of a home is big endian too:
  *
  * <pre>
- * u8      3 during a move, else 4
+ * u8      3 proposed where there was no record, 4 settled, 5 during a move, 6 settled after a wait
  * i64     the keyspace's greatest TTL in milliseconds, or 0
  * i32     its greatest value in bytes
- * bytes   its name in UTF-8; empty, after two zeros, for the shared keyspace
+ * i64     only with 6: end of the doubt
+ * bytes   its name in UTF-8; empty, with both limits 0, for the shared keyspace
  * </pre>
  */
 @Version("0.2.0")

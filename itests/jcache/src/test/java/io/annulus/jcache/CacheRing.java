@@ -69,6 +69,10 @@ final class CacheRing {
         nodes.await(nodes.annulus(1).changeKeyspace("jcache", Map.of(key, value)));
     }
 
+    void acceptLoss() {
+        nodes.call(1, nodes.repairs(1)::acceptLoss);
+    }
+
     SimulatedNode node(int node) {
         return nodes.node(node + 1);
     }

@@ -127,7 +127,8 @@ class MovesTest {
     void aVersionFromTheFormerKeyspaceMatchesNothing() {
         OwnKeyspace own = new OwnKeyspace(
                 new OwnKeyspace.Allowance(ring.annulus(0), 8), ring.keyspace(0), ring.host, "", "rows", Stored.NEVER);
-        CacheStore store = new CacheStore(ring.keyspace(0), ring.host, "", "rows", Optional.of(own), Optional.empty());
+        CacheStore store =
+                new CacheStore(ring.keyspace(0), ring.host, "", "rows", Optional.of(own), Optional.empty(), false);
         separate(0).put("k", "old");
         Stored old = store.pages().flatMap(List::stream).findAny().orElseThrow();
         ring.cache(1).put("k", "new");

@@ -192,11 +192,12 @@ class PlacementTest {
         assertFalse(CacheKeyspaces.belongsTo(name, "spring"));
     }
 
-    /** Frozen records of format 10: settled, moving and shared. */
+    /** Frozen records of format 10: settled, proposed, moving and shared. */
     @ParameterizedTest
     @CsvSource({
         "0400000000006ddd000010000063616368652d61,cache-a",
         "0300000000006ddd000010000063616368652d61,cache-a",
+        "0500000000006ddd000010000063616368652d61,cache-a",
         "04000000000000000000000000,jcache"
     })
     void aStoredHomeIsFollowed(String record, String keyspace) {

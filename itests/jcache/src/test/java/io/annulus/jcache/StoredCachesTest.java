@@ -73,7 +73,10 @@ class StoredCachesTest {
 
         assertNull(surveyed.get(SHARING));
         surveyed.getCacheManager().destroyCache("rows");
-        assertEquals(Set.of("AHJvd3MAAmg=\tBAAAAAAAAAAAAAAAAA=="), records(ring.keyspace(0)), "only the home stays");
+        assertEquals(
+                Set.of("AHJvd3MAAmg=\tBAAAAAAAAAAAAAAAAA==", "AHJvd3MAAnU=\tAA=="),
+                records(ring.keyspace(0)),
+                "only the home and its mark stay");
     }
 
     @Test
