@@ -74,7 +74,7 @@ class ClusterOptionsTest {
                 "--keys 9999999999 | Invalid --keys 9999999999",
                 "--keys | needs a value",
                 "--keys 10 --keys 20 | given twice",
-                "--stores redis | annulus, cassandra, hazelcast, ignite",
+                "--stores redis | annulus, cassandra, etcd, hazelcast, ignite",
                 "--parts scaling --nodes 3,10 | from 3 to 9",
                 "--nodes 5 | only to",
                 "--stores ignite --parts idle | nothing to measure",
