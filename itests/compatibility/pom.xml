@@ -126,7 +126,7 @@
     <!-- The rest is what the modules above are compiled against. -->
     <dependency>
       <groupId>org.apache.camel</groupId>
-      <artifactId>camel-support</artifactId>
+      <artifactId>camel-core-processor</artifactId>
       <version>${camel-karaf.version}</version>
       <scope>test</scope>
     </dependency>
