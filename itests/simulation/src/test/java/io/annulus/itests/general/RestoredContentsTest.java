@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.annulus.api.Keyspace;
 import io.annulus.api.ReadOptions;
 import io.annulus.api.WriteOptions;
+import io.annulus.api.bulk.Records;
 import io.annulus.api.map.Codecs;
 import io.annulus.api.map.Siblings;
 import io.annulus.api.map.TypedMap;
@@ -234,13 +235,13 @@ class RestoredContentsTest {
     }
 
     private Keyspace keyspace(int node, String name) {
-        return blocking(ring.at(node).keyspace(name).orElseThrow());
+        return blocking(Keyspace.class, ring.at(node).keyspace(name).orElseThrow());
     }
 
     /** A view that runs the world until each request has succeeded, so that blocking interfaces work on the test's thread. */
-    private Keyspace blocking(Keyspace real) {
-        return (Keyspace) Proxy.newProxyInstance(
-                Keyspace.class.getClassLoader(), new Class<?>[] {Keyspace.class}, (self, method, arguments) -> {
+    private <T> T blocking(Class<T> type, T real) {
+        return type.cast(
+                Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (self, method, arguments) -> {
                     Object result =
                             method.isDefault() && method.getReturnType().getPackage() == MapView.class.getPackage()
                                     ? InvocationHandler.invokeDefault(self, method, arguments)
@@ -248,8 +249,11 @@ class RestoredContentsTest {
                     if (result instanceof CompletionStage<?> stage) {
                         return CompletableFuture.completedFuture(ring.await(stage));
                     }
-                    return result instanceof Keyspace view ? blocking(view) : result;
-                });
+                    if (result instanceof Records records) {
+                        return blocking(Records.class, records);
+                    }
+                    return result instanceof Keyspace view ? blocking(Keyspace.class, view) : result;
+                }));
     }
 
     private static List<String> texts(List<byte[]> values) {
