@@ -11,7 +11,6 @@ import io.annulus.testkit.wiring.Seams;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
@@ -44,8 +43,7 @@ class ClientCheckersTest {
                 "resurrected",
                 "change",
                 call -> call[0] = call[2] instanceof Change.Clear ? ELSEWHERE : call[0]),
-        CACHE_STORES_NOTHING(
-                Ingredient.JCACHE, "linearizable: jcache", "compareAndSet", call -> call[2] = Optional.empty());
+        CACHE_STORES_NOTHING(Ingredient.JCACHE, "linearizable: jcache", "update", call -> call[0] = ELSEWHERE);
 
         private final Ingredient ingredient;
         private final String checker;
