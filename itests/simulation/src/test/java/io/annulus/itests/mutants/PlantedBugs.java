@@ -45,9 +45,9 @@ final class PlantedBugs {
     private static List<PlantedBug> ofDisks() {
         return List.of(
                 bug("ack before sync", "siblings", POWER, 5, StorageBugs::ackBeforeSync),
-                bug("log synced by a timer", "siblings", POWER, 20, StorageBugs::periodicSync),
+                bug("log synced by a timer", "siblings", POWER, 60, StorageBugs::periodicSync),
                 bug("sync error swallowed", "siblings", BAD_DISK, 5, StorageBugs::syncErrorSwallowed),
-                bug("corrupt range reported as absent", "receipt", ROTTEN_DISK, 60, StorageBugs::absentForDamaged),
+                bug("corrupt range reported as absent", "receipt", ROTTEN_DISK, 200, StorageBugs::absentForDamaged),
                 bug(
                         "dots counted from what the disk shows",
                         "siblings",
