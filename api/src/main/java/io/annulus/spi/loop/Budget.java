@@ -172,7 +172,7 @@ public final class Budget {
     }
 
     /** The rate that the jobs share; {@link Long#MAX_VALUE} without clients. */
-    public long bytesPerSecond() {
+    private long bytesPerSecond() {
         adapt(nanos.getAsLong());
         return hasClients ? (long) shared.rate : Long.MAX_VALUE;
     }
