@@ -5,7 +5,7 @@ import io.annulus.spi.consensus.TimedMerge;
 import java.time.Instant;
 import java.util.Optional;
 
-/** A private copy of one key's value and expiry, which commands read and change. Its time stands still. One thread at a time. */
+/** A private copy of one key's value and expiry, which commands read and change. Its time is fixed. One thread at a time. */
 final class Cell {
     /** Ends an attempt that needs the cluster's time and was not given it. */
     static final class NeedsTime extends RuntimeException {
