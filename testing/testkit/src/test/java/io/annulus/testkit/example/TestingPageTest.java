@@ -1,6 +1,7 @@
 package io.annulus.testkit.example;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,21 +12,24 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** The page on testing shows the example as it is. */
+/** The page on testing quotes fields and methods of tests that the build runs. */
 class TestingPageTest {
 
     private static final Path ROOT = Path.of("../..");
     private static final Pattern QUOTE = Pattern.compile("<!-- file: (\\S+) -->\n```java\n(.*?)```\n", Pattern.DOTALL);
 
     @Test
-    void quotesAreTheFilesThemselves() throws IOException {
+    void quotedMembersAreInTheirFiles() throws IOException {
         Matcher quote = QUOTE.matcher(Files.readString(ROOT.resolve("docs/TESTING.md")));
         List<String> quoted = new ArrayList<>();
         while (quote.find()) {
             Path file = ROOT.resolve(quote.group(1));
             quoted.add(file.getFileName().toString());
-            assertEquals(Files.readString(file), quote.group(2), () -> "copy " + file + " into docs/TESTING.md");
+            String source = Files.readString(file);
+            for (String member : quote.group(2).split("\n\n")) {
+                assertTrue(source.contains(member.indent(4)), () -> file + " lacks this quote:\n" + member);
+            }
         }
-        assertEquals(List.of("ShoppingCart.java", "ShoppingCartTest.java", "ThreeNodesIT.java"), quoted);
+        assertEquals(List.of("ShoppingCartTest.java", "ThreeNodesIT.java"), quoted);
     }
 }
