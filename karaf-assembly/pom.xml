@@ -17,6 +17,7 @@
     <!-- These replace Karaf's own versions: see src/main/filtered. Pax Logging contains Log4j. -->
     <bouncycastle.version>1.87</bouncycastle.version>
     <sshd.version>2.20.1</sshd.version>
+    <jline.version>3.30.17</jline.version>
     <pax-logging.version>2.3.5</pax-logging.version>
     <!-- Must equal Karaf's version. Pax Web itself is not in the distribution. -->
     <pax-web.version>8.0.34</pax-web.version>
@@ -142,9 +143,13 @@
                 <replaceregexp match="(pax-logging-api.)\d+(\.\d+)+" replace="\1${pax-logging.version}" flags="g" encoding="UTF-8">
                   <fileset refid="scripts" />
                 </replaceregexp>
+                <replaceregexp match="(jline.)\d+(\.\d+)+" replace="\1${jline.version}" flags="g" encoding="UTF-8">
+                  <fileset refid="scripts" />
+                </replaceregexp>
                 <chmod dir="${assembly.directory}/bin" includes="client,instance,shell" perm="755" />
                 <delete includeEmptyDirs="true">
                   <fileset dir="${assembly.directory}/system/org/ops4j/pax/logging" excludes="*/${pax-logging.version}/**" />
+                  <fileset dir="${assembly.directory}/system/org/jline" excludes="*/${jline.version}/**" />
                 </delete>
                 <!-- Karaf writes the time of the build into the files that it edits. -->
                 <replaceregexp match="^#\w{3} \w{3} \d\d \d\d:\d\d:\d\d \S+ \d{4}\R" replace="" flags="gm" encoding="ISO-8859-1">

@@ -19,6 +19,8 @@
             replacement="mvn:org.ops4j.pax.logging/pax-logging-api/${pax-logging.version}"/>
     <bundle mode="maven" originalUri="mvn:org.ops4j.pax.logging/pax-logging-log4j2/[2,${pax-logging.version})"
             replacement="mvn:org.ops4j.pax.logging/pax-logging-log4j2/${pax-logging.version}"/>
+    <bundle mode="maven" originalUri="mvn:org.jline/jline/[3,${jline.version})"
+            replacement="mvn:org.jline/jline/${jline.version}"/>
   </bundleReplacements>
   <featureReplacements>
     <!-- annulus-http uses its built-in server instead of Pax Web and Jetty. Its bundle still imports the Servlet API. -->

@@ -36,7 +36,12 @@ class DistributionLibrariesIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"org/bouncycastle/, 1.87", "org/apache/sshd/, 2.20.1", "org/ops4j/pax/logging/, 2.3.5"})
+    @CsvSource({
+        "org/bouncycastle/, 1.87",
+        "org/apache/sshd/, 2.20.1",
+        "org/ops4j/pax/logging/, 2.3.5",
+        "org/jline/, 3.30.17"
+    })
     void noOlderVersionRemains(String group, String minimum) {
         assertFalse(jars(group).isEmpty());
         for (String jar : jars(group)) {
