@@ -139,4 +139,14 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- That profile runs only the upgrade test in itests/karaf. -->
+      <id>rolling-upgrade</id>
+      <properties>
+        <skipITs>true</skipITs>
+      </properties>
+    </profile>
+  </profiles>
 </project>
