@@ -24,4 +24,8 @@ public record Plan(
     public Path page() {
         return directory.resolve("soak.html");
     }
+
+    Path plot() {
+        return directory.resolve("soak.svg");
+    }
 }

@@ -7,6 +7,7 @@ import io.annulus.itests.soak.cluster.Target;
 import io.annulus.itests.soak.event.Schedule;
 import io.annulus.itests.soak.load.Load;
 import io.annulus.itests.soak.report.Page;
+import io.annulus.itests.soak.report.Plot;
 import io.annulus.itests.soak.report.RunRecord;
 import io.annulus.rig.process.Directories;
 import java.io.IOException;
@@ -34,6 +35,7 @@ final class Soak {
             run.checkGrowth();
             String verdict = title + ": " + verdict(run);
             Files.writeString(plan.page(), Page.of(verdict, run));
+            Files.writeString(plan.plot(), Plot.of(verdict, run));
             if (run.findings().isEmpty()) {
                 keepOnlyPageAndLogs(plan);
             }
@@ -79,7 +81,9 @@ final class Soak {
             for (Path path : tree.sorted(Comparator.reverseOrder()).toList()) {
                 boolean isKept = Files.isDirectory(path)
                         ? path.toFile().list().length > 0
-                        : path.equals(plan.page()) || path.toString().matches(".*\\.log(\\.[0-9]+)?");
+                        : path.equals(plan.page())
+                                || path.equals(plan.plot())
+                                || path.toString().matches(".*\\.log(\\.[0-9]+)?");
                 if (!isKept) {
                     Files.delete(path);
                 }

@@ -39,9 +39,10 @@ class InterruptionIT {
             assertEquals(List.of(), List.of(temporary.toFile().list()));
             try (Stream<Path> files = Files.walk(run)) {
                 assertEquals(
-                        List.of(run.resolve("soak.html")),
+                        List.of(run.resolve("soak.html"), run.resolve("soak.svg")),
                         files.filter(file -> Files.isRegularFile(file)
                                         && !file.toString().endsWith(".log"))
+                                .sorted()
                                 .toList());
             }
             assertTrue(Files.exists(run.resolve("karaf/console.log")));

@@ -5,15 +5,10 @@ import static io.annulus.itests.soak.check.Elapsed.time;
 import io.annulus.itests.soak.check.Findings;
 import io.annulus.itests.soak.check.Growth;
 import io.annulus.itests.soak.check.Resource;
-import io.annulus.itests.soak.check.Sample;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -28,10 +23,7 @@ public final class Page {
             th, td { text-align: left; vertical-align: top; padding: 3px 16px 3px 0; border-bottom: 1px solid #ddd }
             td:not(:last-child) { white-space: nowrap }
             h3 { margin-bottom: 0 } small { font-weight: normal; margin-left: .6em }
-            text { font-size: 10px; fill: #555 } path { stroke: #ddd } rect { fill: #8883 } polyline { fill: none; stroke-width: 1.4 }
-            .stall { stroke: #c00; stroke-width: 3 }
-            </style>
-            """;
+            """ + Chart.STYLE + "</style>\n";
 
     private Page() {}
 
@@ -40,12 +32,17 @@ public final class Page {
         page.append(findings("Findings", "Kind", run.findings()));
         page.append("<h2>Calls</h2><p>Times are minutes and seconds since " + run.start()
                 + ". Grey bands are events, and red bars are stalls of the machine.</p>");
-        page.append(calls("p50 latency (ms)", Chart.Scale.LOGARITHMIC, run, RunRecord.Interval::p50Millis));
-        page.append(calls("p99 latency (ms)", Chart.Scale.LOGARITHMIC, run, RunRecord.Interval::p99Millis));
-        page.append(calls("Maximum latency (ms)", Chart.Scale.LOGARITHMIC, run, RunRecord.Interval::maxMillis));
-        page.append(calls("Calls a second", Chart.Scale.LINEAR, run, RunRecord.Interval::perSecond));
+        page.append(Chart.ofCalls("p50 latency (ms)", Chart.Scale.LOGARITHMIC, run, RunRecord.Interval::p50Millis)
+                .html());
+        page.append(Chart.ofCalls("p99 latency (ms)", Chart.Scale.LOGARITHMIC, run, RunRecord.Interval::p99Millis)
+                .html());
+        page.append(Chart.ofCalls("Maximum latency (ms)", Chart.Scale.LOGARITHMIC, run, RunRecord.Interval::maxMillis)
+                .html());
+        page.append(Chart.ofCalls("Calls a second", Chart.Scale.LINEAR, run, RunRecord.Interval::perSecond)
+                .html());
         page.append("<h2>Resources</h2><p>Each line is one process.</p>");
-        Stream.of(Resource.values()).forEach(resource -> page.append(usage(resource, run)));
+        Stream.of(Resource.values())
+                .forEach(resource -> page.append(Chart.ofUsage(resource, run).html()));
         page.append(table(
                 "Growth",
                 List.of("Node", "Over the limit", "Lowest values of the last three quarters"),
@@ -68,33 +65,6 @@ public final class Page {
                 "<p>A strict call had overlapping quorums, and a weak one succeeded without. A refused call was not applied, and an"
                         + " unknown one may have been. The load skips steps when it is over 5 s late.</p>");
         return page.append("</html>\n").toString();
-    }
-
-    private static String calls(
-            String title, Chart.Scale scale, RunRecord run, ToDoubleFunction<RunRecord.Interval> value) {
-        Map<String, List<Chart.Point>> lines = new TreeMap<>();
-        for (RunRecord.Interval interval : run.intervals()) {
-            if (scale == Chart.Scale.LOGARITHMIC && interval.perSecond() == 0) {
-                continue;
-            }
-            lines.computeIfAbsent(interval.keyspace(), any -> new ArrayList<>())
-                    .add(new Chart.Point(interval.millis(), value.applyAsDouble(interval)));
-        }
-        Chart chart = new Chart(scale, run.millis());
-        lines.forEach(chart::add);
-        return chart.html(title, run.marks());
-    }
-
-    private static String usage(Resource resource, RunRecord run) {
-        Chart chart = new Chart(Chart.Scale.LINEAR, run.millis());
-        for (List<Sample> life : Growth.byProcess(run.samples())) {
-            chart.add(
-                    life.get(0).node(),
-                    life.stream()
-                            .map(sample -> new Chart.Point(sample.millis(), sample.of(resource)))
-                            .toList());
-        }
-        return chart.html(resource.label(), run.marks());
     }
 
     private static String findings(String title, String kind, List<Findings.Row> rows) {
