@@ -26,7 +26,10 @@ import io.annulus.replication.operation.Caller;
 import io.annulus.replication.scan.PageScan;
 import io.annulus.replication.write.Writes;
 import io.annulus.spi.backup.BackupSource;
+import io.annulus.spi.consensus.AcceptedLosses;
 import io.annulus.spi.consensus.LeaseBreaks;
+import io.annulus.spi.consensus.LossHistory;
+import io.annulus.spi.ring.AgreedValues;
 import io.annulus.spi.ring.Generation;
 import io.annulus.spi.storage.DiskSpace;
 import io.annulus.spi.storage.OnDisk;
@@ -49,7 +52,7 @@ import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 
 /** Exports and imports whole records for one consumer. Any thread; never blocks. */
-public final class KeyspaceRecords implements Records, OnDisk {
+public final class KeyspaceRecords implements Records, OnDisk, LossHistory {
     private final Caller caller;
     private final RecordParts parts;
     private final Pages pages;
@@ -72,6 +75,12 @@ public final class KeyspaceRecords implements Records, OnDisk {
     @Override
     public DiskSpace space() {
         return parts.disk().space();
+    }
+
+    @Override
+    public long lastLossEpoch() {
+        return AcceptedLosses.lastEpoch(
+                AgreedValues.of(caller.node().ring().state()), caller.settings().name());
     }
 
     @Override
