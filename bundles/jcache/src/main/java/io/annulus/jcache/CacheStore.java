@@ -79,7 +79,6 @@ final class CacheStore {
     private static final long FOREIGN_VERSION = Long.MAX_VALUE;
 
     private static final Name HOME = new Name(ByteBuffer.wrap(new byte[] {Name.SURVEY, 'h'}), new byte[0]);
-    private static final Name USED = new Name(ByteBuffer.wrap(new byte[] {Name.SURVEY, 'u'}), new byte[0]);
 
     private final Keyspace shared;
     private final ClusterHost host;
@@ -109,7 +108,8 @@ final class CacheStore {
                     "Cache name '" + name + "' is invalid. With the manager's URI it may have " + MOST_PREFIX_BYTES
                             + " bytes, and no NUL character.");
         }
-        this.placement = new Placement(shared, this.host, name, keyOf(HOME), keyOf(USED), own, new InShared());
+        this.placement = new Placement(
+                shared, this.host, name, keyOf(HOME), new Marks(shared, this::keyOf, hasDatabase), own, new InShared());
     }
 
     static <T> Stream<List<T>> batches(List<T> all) {

@@ -1,28 +1,40 @@
 package io.annulus.jcache;
 
 import io.annulus.api.Keyspace;
+import io.annulus.spi.consensus.LossHistory;
 import io.annulus.spi.health.Blocking;
 import io.annulus.spi.ring.Generation;
 
 /**
- * Identifies a keyspace's data between two truncations, without access to the ring.
+ * Identifies a keyspace's data between two truncations or accepted losses, without access to the ring.
  *
  * @param id as in {@link io.annulus.api.bulk.DataIdentity}; 0 if a decorator of the keyspace does not report it
  */
-record DataGeneration(long id) {
+record DataGeneration(long id, long lossEpoch) {
+    static final DataGeneration UNKNOWN = new DataGeneration(0, 0);
+
     /** What this node serves now. It blocks, but sends no message. */
     static DataGeneration of(Keyspace keyspace) {
         try {
             return new DataGeneration(
-                    Blocking.await(keyspace.records().identity()).generation());
+                    Blocking.await(keyspace.records().identity()).generation(), lossEpochOf(keyspace));
         } catch (UnsupportedOperationException earlierRelease) {
-            return new DataGeneration(0);
+            return UNKNOWN;
         }
     }
 
-    /** What the store reports before any truncation. */
+    /** What the store reports before any truncation or loss. */
     static DataGeneration firstOf(Keyspace keyspace) {
-        return new DataGeneration(Generation.FIRST.id(keyspace.settings().name()));
+        return new DataGeneration(Generation.FIRST.id(keyspace.settings().name()), 0);
+    }
+
+    /** 0 if no loss was accepted, or a decorator of the keyspace does not report it. */
+    static long lossEpochOf(Keyspace keyspace) {
+        try {
+            return keyspace.records() instanceof LossHistory history ? history.lastLossEpoch() : 0;
+        } catch (UnsupportedOperationException earlierRelease) {
+            return 0;
+        }
     }
 
     /** False if that is unknown. */

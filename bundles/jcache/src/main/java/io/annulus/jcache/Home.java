@@ -19,7 +19,7 @@ record Home(State state, long maxTtlMillis, int maxValueBytes, long doubtMillis,
         PROPOSED,
         /** It is in use, and is the cache's first. */
         SETTLED,
-        /** Nodes may still use the former home, which is not the shared keyspace. */
+        /** Nodes may still use the former home. The new one starts empty. */
         MOVING,
         /** It is in use, and lacks the holds of a former home. */
         MOVED

@@ -4,8 +4,6 @@ import io.annulus.api.Annulus;
 import io.annulus.api.Keyspace;
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.admin.FeatureLevel;
-import io.annulus.api.ring.Ring;
-import io.annulus.spi.consensus.AcceptedLosses;
 import io.annulus.spi.health.Blocking;
 import io.annulus.spi.region.Links;
 import io.annulus.spi.ring.AgreedValues;
@@ -95,18 +93,14 @@ final class OwnKeyspace {
 
     /** Whether another region shares the shared keyspace. Its link would not carry any other. */
     boolean isLinked() {
-        Links links = new Links(agreed());
+        Links links = new Links(AgreedValues.of(annulus.ring()));
         String name = shared.settings().name();
         return !links.of(name).isEmpty() || links.homeOf(name).isPresent();
     }
 
-    boolean mayHaveLostHome() {
-        return AcceptedLosses.lastEpoch(agreed(), shared.settings().name()) != 0;
-    }
-
     /** When the keyspace was last truncated or created again, or 0. */
     long emptiedMillis(Home home) {
-        return Generation.of(agreed(), home.keyspace()).millis();
+        return Generation.of(AgreedValues.of(annulus.ring()), home.keyspace()).millis();
     }
 
     /** Twice the TTL leaves room to raise it without a move. */
@@ -183,15 +177,11 @@ final class OwnKeyspace {
                 })));
     }
 
-    private AgreedValues agreed() {
-        return annulus.ring().ring().map(Ring::agreed).orElse(AgreedValues.NONE);
-    }
-
     private Stream<String> ofAllCaches() {
         return annulus.keyspaces().stream().map(KeyspaceSettings::name).filter(CacheKeyspaces::isOfCache);
     }
 
-    private Home named(long maxTtlMillis, int maxValueBytes) {
+    Home named(long maxTtlMillis, int maxValueBytes) {
         return new Home(
                 Home.State.SETTLED,
                 maxTtlMillis,

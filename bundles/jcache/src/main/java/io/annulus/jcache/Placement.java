@@ -65,7 +65,7 @@ final class Placement {
     private final Host machine;
     private final String cacheName;
     private final byte[] key;
-    private final byte[] markKey;
+    private final Marks marks;
     private final Optional<OwnKeyspace> own;
     private final SharedEntries sharedEntries;
     private final AtomicReference<CompletableFuture<Reading>> inFlight = new AtomicReference<>();
@@ -81,7 +81,7 @@ final class Placement {
             ClusterHost cluster,
             String cacheName,
             byte[] key,
-            byte[] markKey,
+            Marks marks,
             Optional<OwnKeyspace> own,
             SharedEntries sharedEntries) {
         this.shared = shared;
@@ -91,7 +91,7 @@ final class Placement {
         this.machine = cluster.machine();
         this.cacheName = cacheName;
         this.key = key;
-        this.markKey = markKey;
+        this.marks = marks;
         this.own = own;
         this.sharedEntries = sharedEntries;
     }
@@ -158,11 +158,8 @@ final class Placement {
         return shared.get(key).thenCompose(found -> found.value()
                 .map(this::decode)
                 .filter(home -> home.isSettled() && !home.isShared())
-                .map(any -> write(
-                                key,
-                                Expected.unchanged(found),
-                                Home.SHARED.moving().encode())
-                        .thenApply(ConditionalResult::applied))
+                .map(any ->
+                        write(Expected.unchanged(found), Home.SHARED.moving()).thenApply(ConditionalResult::applied))
                 .orElseGet(() -> CompletableFuture.completedFuture(true)));
     }
 
@@ -171,7 +168,7 @@ final class Placement {
         // Read first, because a renewal sets it last.
         DataGeneration known = quiet;
         Optional<Home> home = last.map(Reading::home).filter(Home::isSettled);
-        if (home.isEmpty() || shared.featureLevel() < FeatureLevel.FOURTH) {
+        if (home.isEmpty() || shared.featureLevel() < FeatureLevel.THIRD) {
             return 0;
         }
         if (home.get().isShared()) {
@@ -218,7 +215,7 @@ final class Placement {
     private Reading read() {
         // Listed before the record is read, so that none of them is a later home.
         List<String> existing = own.map(OwnKeyspace::existing).orElse(List.of());
-        DataGeneration drained = quiet;
+        DataGeneration drained = existing.isEmpty() ? quiet : DataGeneration.UNKNOWN;
 
         for (int attempt = 0; attempt < MOST_ATTEMPTS; attempt++) {
             Moment sent = Moment.now(machine);
@@ -235,15 +232,15 @@ final class Placement {
                 } else if (!stored.get().isSettled()) {
                     finishMove(found, stored.get());
                     drained = generation;
-                } else {
-                    Home next = successorOf(stored.get());
-                    if (next.equals(stored.get())) {
-                        Reading reading = enter(next, sent, existing);
+                } else if (!leave(found, stored.get())) {
+                    Reading reading = enter(stored.get(), sent, existing);
+                    if (mayBeCopy
+                            || !marks.emptyAfterLoss(
+                                    reading.keyspace(), () -> empty(found, stored.get(), "a loss was accepted"))) {
                         last = Optional.of(reading);
                         quiet = generation;
                         return reading;
                     }
-                    replace(Expected.unchanged(found), next);
                 }
             } catch (GuaranteeNotMetException readOnly) {
                 if (!mayBeCopy) {
@@ -264,21 +261,12 @@ final class Placement {
         Home home = own.filter(it -> !wasShared() && it.isPossible() && !sharedEntries.exist())
                 .map(OwnKeyspace::newHome)
                 .orElse(Home.SHARED);
-        boolean hasNoOtherHome = shared.featureLevel() < FeatureLevel.FOURTH;
-        ConditionalResult begun = replace(Expected.version(0), hasNoOtherHome ? home : home.proposed());
-        boolean isNew = begun.applied()
-                && markFirstUse()
-                && own.filter(OwnKeyspace::mayHaveLostHome).isEmpty();
-        if (!hasNoOtherHome && isNew && drained.lastsIn(shared)) {
+        boolean hasNoHolds = shared.featureLevel() < FeatureLevel.THIRD;
+        ConditionalResult begun = replace(Expected.version(0), hasNoHolds ? home : home.proposed());
+        boolean isNew = begun.applied() && marks.markFirstUse();
+        if (!hasNoHolds && isNew && drained.lastsIn(shared)) {
             replace(Expected.version(begun.version()), home);
         }
-    }
-
-    /** False if the cache has had a home, whose record is gone. Under a greatest TTL that is usual, and no other home is possible. */
-    private boolean markFirstUse() {
-        return sharedLimit.limited(Stored.NEVER) != Stored.NEVER
-                || Blocking.await(write(markKey, Expected.version(0), new byte[] {0}))
-                        .applied();
     }
 
     private void finishMove(ReadResult found, Home home) {
@@ -290,6 +278,32 @@ final class Placement {
         // A node whose lease outlasted the record may have written there meanwhile.
         boolean staysShared = home.state() == Home.State.PROPOSED && !home.isShared() && sharedEntries.exist();
         replace(Expected.unchanged(found), (staysShared ? Home.SHARED : home).moved(cluster.millis()));
+    }
+
+    /** Tries to begin a move if this node cannot use the home. False if it can. */
+    private boolean leave(ReadResult found, Home home) {
+        Home next = successorOf(home);
+        if (!next.equals(home)) {
+            replace(Expected.unchanged(found), next);
+            return true;
+        }
+        // Another node took the cache for new, and did not wait for this node's lease.
+        boolean wasOvertaken = home.state() == Home.State.SETTLED
+                && sharedLimit.limited(Stored.NEVER) == Stored.NEVER
+                && last.map(Reading::home)
+                        .filter(used -> !used.isShared() && !used.keyspace().equals(home.keyspace()))
+                        .isPresent();
+        if (wasOvertaken) {
+            empty(found, home, "the records of its keyspace were deleted");
+        }
+        return wasOvertaken;
+    }
+
+    /** Begins a move to an empty home of the same kind. False if the record has changed. */
+    private boolean empty(ReadResult found, Home home, String cause) {
+        LOG.warn("Cache '{}' starts empty, because {}.", cacheName, cause);
+        Home next = home.isShared() ? home : own.orElseThrow().named(home.maxTtlMillis(), home.maxValueBytes());
+        return replace(Expected.unchanged(found), next.moving()).applied();
     }
 
     private Home successorOf(Home home) {
@@ -310,12 +324,12 @@ final class Placement {
     }
 
     private ConditionalResult replace(Expected expected, Home next) {
-        return Blocking.await(write(key, expected, next.encode()));
+        return Blocking.await(write(expected, next));
     }
 
-    private CompletionStage<ConditionalResult> write(byte[] target, Expected expected, byte[] value) {
+    private CompletionStage<ConditionalResult> write(Expected expected, Home next) {
         WriteOptions options = WriteOptions.defaults().withTtlMillis(sharedLimit.longest());
-        return shared.compareAndSet(target, expected, Optional.of(value), options);
+        return shared.compareAndSet(key, expected, Optional.of(next.encode()), options);
     }
 
     private Reading enter(Home home, Moment sent, List<String> existing) {

@@ -10,6 +10,7 @@
  * 2                    not an entry: its value is 0 if no object key has one of the first two forms, else 1
  * 2, 'h'               not an entry: the cache's home, always in the provider's shared keyspace
  * 2, 'u'               not an entry: the byte 0 beside the home, which tells a deleted home from a new cache
+ * 2, 'l', i64          not an entry: the byte 0 beside the home, once the cache was emptied for the loss accepted in that epoch
  * </pre>
  *
  * <p>Its record is big endian:

@@ -10,6 +10,7 @@ import io.annulus.api.bulk.Records;
 import io.annulus.rig.sim.SimulatedRing;
 import io.annulus.simulator.SimulatedNode;
 import io.annulus.simulator.SimulatedWorld;
+import io.annulus.spi.consensus.LossHistory;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -123,28 +124,29 @@ final class CacheRing {
 
     private <T> T waiting(int node, Keyspace real, Class<T> type, T target) {
         List<CompletableFuture<?>> calls = callsOfIncarnation.computeIfAbsent(node, any -> new ArrayList<>());
-        return type.cast(Proxy.newProxyInstance(
-                getClass().getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
-                    if (method.getReturnType() == Records.class) {
-                        return waiting(node, real, Records.class, real.records());
-                    }
-                    if (method.getReturnType() != CompletionStage.class) {
-                        return method.invoke(target, arguments);
-                    }
-                    if (callsOfIncarnation.get(node) != calls) {
-                        return CompletableFuture.failedFuture(killed());
-                    }
-                    String request = method.getName() + " " + real.settings().name();
-                    Optional.ofNullable(beforeNext.remove(request)).ifPresent(Runnable::run);
-                    requests.add(request);
-                    conditionalWrites += method.getName().equals("compareAndSet") ? 1 : 0;
-                    CompletableFuture<?> call = method.getName().equals("confirmedTime")
-                            ? host.joinable(real.confirmedTime().thenApply(host::withSkips))
-                            : host.joinable((CompletionStage<?>) method.invoke(target, arguments));
-                    calls.removeIf(CompletableFuture::isDone);
-                    calls.add(call);
-                    return method.getName().equals("get") ? delayed(call, readDelayMillis.getAsLong()) : call;
-                }));
+        Class<?>[] types =
+                target instanceof LossHistory ? new Class<?>[] {type, LossHistory.class} : new Class<?>[] {type};
+        return type.cast(Proxy.newProxyInstance(getClass().getClassLoader(), types, (proxy, method, arguments) -> {
+            if (method.getReturnType() == Records.class) {
+                return waiting(node, real, Records.class, real.records());
+            }
+            if (method.getReturnType() != CompletionStage.class) {
+                return method.invoke(target, arguments);
+            }
+            if (callsOfIncarnation.get(node) != calls) {
+                return CompletableFuture.failedFuture(killed());
+            }
+            String request = method.getName() + " " + real.settings().name();
+            Optional.ofNullable(beforeNext.remove(request)).ifPresent(Runnable::run);
+            requests.add(request);
+            conditionalWrites += method.getName().equals("compareAndSet") ? 1 : 0;
+            CompletableFuture<?> call = method.getName().equals("confirmedTime")
+                    ? host.joinable(real.confirmedTime().thenApply(host::withSkips))
+                    : host.joinable((CompletionStage<?>) method.invoke(target, arguments));
+            calls.removeIf(CompletableFuture::isDone);
+            calls.add(call);
+            return method.getName().equals("get") ? delayed(call, readDelayMillis.getAsLong()) : call;
+        }));
     }
 
     private CompletableFuture<?> delayed(CompletableFuture<?> call, long millis) {

@@ -6,18 +6,23 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.annulus.api.Keyspace;
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.Receipt;
 import io.annulus.api.StoreClosedException;
 import io.annulus.api.WriteOptions;
+import io.annulus.api.admin.FeatureLevel;
 import io.annulus.api.admin.KeyspaceRange;
 import io.annulus.api.ring.Token;
+import io.annulus.spi.consensus.AcceptedLosses;
 import io.annulus.spi.health.Blocking;
+import io.annulus.spi.ring.AgreedValues;
 import io.annulus.spi.ring.CacheKeyspaces;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import javax.cache.Cache;
 import javax.cache.CacheException;
 import javax.cache.configuration.MutableConfiguration;
@@ -32,9 +37,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LostRecordsTest {
     private static final byte[] HOME = HexFormat.of().parseHex("00726f7773000268");
     private static final byte[] MARK = HexFormat.of().parseHex("00726f7773000275");
+    private static final byte[] ENTRY = HexFormat.of().parseHex("00726f777300736b");
     private static final long DOUBT_MILLIS = Guard.HOLD_MILLIS + Guard.DOUBT_MILLIS;
 
-    private final CacheRing ring = new CacheRing(1);
+    private CacheRing ring = new CacheRing(1);
     private final Map<String, String> rows = new HashMap<>(Map.of("k", "old"));
     private final MutableConfiguration<String, String> through =
             new Database(rows, (key, effect) -> effect.run()).configuration();
@@ -54,10 +60,79 @@ class LostRecordsTest {
     }
 
     @Test
+    void aWriterThatDiesAfterATruncationAtLevelThreeLeavesNoStaleEntry() {
+        ring = new CacheRing(1, FeatureLevel.THIRD);
+        assertOutlivesWriter(false, open(1, false, through), this::truncate);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aWriterThatDiesAfterAnAcceptedLossLeavesNoStaleEntry(boolean isSeparate) {
+        assertOutlivesWriter(isSeparate, open(1, isSeparate, through), () -> {
+            Keyspace home = ring.annulus(2)
+                    .keyspace(ownKeyspaces().findAny().orElse("jcache"))
+                    .orElseThrow();
+            Blocking.await(home.delete(ENTRY, WriteOptions.defaults()));
+            doubt(home.settings().name());
+            ring.acceptLoss();
+        });
+    }
+
+    @Test
+    void anAcceptedLossEmptiesACacheOnceIfItHasADatabase() {
+        Cache<String, String> cache = open(0, false, through);
+        assertEquals("old", cache.get("k"));
+        rows.put("k", "written by a lost put");
+        doubt("jcache");
+        ring.acceptLoss();
+        ring.host.pass(1_000);
+
+        assertEquals("old", open(1, false).get("k"));
+        assertEquals("written by a lost put", cache.get("k"));
+        assertTrue(open(2, false, through).containsKey("k"));
+    }
+
+    /** The mark is frozen in format 10. */
+    @Test
+    void aStoredMarkOfALossKeepsTheEntries() {
+        open(0, false, through).put("k", "kept");
+        doubt("jcache");
+        ring.acceptLoss();
+        long epoch = AcceptedLosses.lastEpoch(AgreedValues.of(ring.annulus(0).ring()), "jcache");
+        byte[] mark =
+                HexFormat.of().parseHex("00726f777300026c" + HexFormat.of().toHexDigits(epoch));
+        Blocking.await(ring.keyspace(0).put(mark, new byte[] {0}));
+
+        assertTrue(open(0, false, through).containsKey("k"));
+    }
+
+    @Test
+    void aWriterThatDiesAfterBothRecordsWereDeletedLeavesNoStaleEntry() {
+        assertOutlivesWriter(true, open(1, true, through), () -> {
+            delete(HOME);
+            delete(MARK);
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false,true", "true,false", "true,true"})
+    void aRemovalJustAfterBothRecordsWereDeletedHoldsFromTheNextLease(
+            boolean isFirstSeparate, boolean isSecondSeparate) {
+        Cache<String, String> first = leasing(open(0, isFirstSeparate));
+        Cache<String, String> second = open(1, isSecondSeparate);
+        delete(HOME);
+        delete(MARK);
+        second.put("k", "removed");
+
+        first.remove("k");
+
+        assertNull(leasing(first).get("k"));
+        assertNull(second.get("k"));
+    }
+
+    @Test
     void aWriterThatDiesAfterADropLeavesNoStaleEntry() {
-        assertOutlivesWriter(true, open(1, true, through), () -> ring.annulus(1).keyspaces().stream()
-                .map(KeyspaceSettings::name)
-                .filter(CacheKeyspaces::isOfCache)
+        assertOutlivesWriter(true, open(1, true, through), () -> ownKeyspaces()
                 .forEach(name -> Blocking.await(ring.annulus(1).dropKeyspace(name))));
     }
 
@@ -131,21 +206,32 @@ class LostRecordsTest {
         assertRemoves(first, open(1, isSecondSeparate));
     }
 
-    @Test
-    void aRemovalJustAfterAnAcceptedLossIsNotLost() {
-        Cache<String, String> plain = leasing(open(0, false));
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRemovalJustAfterAnAcceptedLossIsNotLost(boolean isFirstSeparate) {
+        Cache<String, String> first = leasing(open(0, isFirstSeparate));
+        doubt("jcache");
+        assertNull(first.get("k"));
         delete(HOME);
         delete(MARK);
-        KeyspaceRange lost = new KeyspaceRange("jcache", Token.of(HOME), Token.of(HOME));
+        ring.acceptLoss();
+
+        assertRemoves(first, open(1, !isFirstSeparate));
+    }
+
+    /** The range has no key of the cache. Each test deletes those that it wants to be lost. */
+    private void doubt(String keyspace) {
+        Token token = Token.of(new byte[] {1});
+        KeyspaceRange lost = new KeyspaceRange(keyspace, token, token);
         IntStream.range(0, 3)
                 .mapToObj(ring::node)
                 .forEach(node ->
                         node.run(() -> node.storage().integrity().doubts().add(lost)));
         ring.host.pass(1_000);
-        assertNull(plain.get("k"));
-        ring.acceptLoss();
+    }
 
-        assertRemoves(plain, open(1, true));
+    private Stream<String> ownKeyspaces() {
+        return ring.annulus(1).keyspaces().stream().map(KeyspaceSettings::name).filter(CacheKeyspaces::isOfCache);
     }
 
     private void assertOutlivesWriter(boolean isSeparate, Cache<String, String> reader, Runnable event) {
