@@ -33,12 +33,18 @@ public final class AnnulusAggregationRepository extends ServiceSupport
     private volatile int maximumRedeliveries;
     private volatile String deadLetterUri;
 
-    /** As {@link #AnnulusAggregationRepository(Keyspace, String, String, Duration)} with a lease time of 10 s. */
+    /**
+     * As {@link #AnnulusAggregationRepository(Keyspace, String, String, Duration)} with a lease time of 10 s. But a completed group that cannot be stored
+     * is sent without recovery, unless you call {@code setUseRecovery(true)}.
+     */
     public AnnulusAggregationRepository(Keyspace keyspace, String name, String allowed) {
         this(keyspace, name, allowed, Duration.ofSeconds(10));
+        recovery.deliveries().setRecoveryRequired(false);
     }
 
     /**
+     * A message fails if its group cannot be stored with it, even if it would complete the group.
+     *
      * @param name shared by the repositories that share their groups; 1 to 100 letters, digits, '.', '_' or '-'
      * @param allowed the classes that bodies may have besides the JDK's value types and collections, as an {@link java.io.ObjectInputFilter}
      *     pattern such as {@code com.example.**}; may be empty
@@ -48,6 +54,7 @@ public final class AnnulusAggregationRepository extends ServiceSupport
     public AnnulusAggregationRepository(Keyspace keyspace, String name, String allowed, Duration leaseTime) {
         this.store = new GroupStore(keyspace, name, allowed, Claim.checkedMillis(leaseTime));
         this.recovery = new Recovery(store, this, tasks);
+        recovery.deliveries().setRecoveryRequired(true);
     }
 
     @Override
@@ -58,10 +65,13 @@ public final class AnnulusAggregationRepository extends ServiceSupport
 
     @Override
     public Exchange add(CamelContext context, String key, Exchange before, Exchange after) {
-        tasks.write(() -> store.replaceOpen(
-                key,
-                before == null ? 0 : GroupStore.versionOf(before),
-                Optional.of(store.format().encode(after))));
+        tasks.write(() -> {
+            byte[] encoded = store.format().encode(after);
+            if (recovery.deliveries().isRecoveryRequired()) {
+                store.requireRoomToComplete(key, encoded);
+            }
+            store.replaceOpen(key, before == null ? 0 : GroupStore.versionOf(before), Optional.of(encoded));
+        });
         return before;
     }
 
@@ -125,6 +135,14 @@ public final class AnnulusAggregationRepository extends ServiceSupport
         return recovery.recover(context, exchangeId).orElse(null);
     }
 
+    /**
+     * How far recovery is behind, for a gauge or a health check. This is the time since this node last finished checking all keys without a failure, or
+     * since it found the oldest group that still needs a redelivery, whichever is longer. It is zero without recovery, and never blocks.
+     */
+    public Duration getRecoveryLag() {
+        return useRecovery ? recovery.lag() : Duration.ZERO;
+    }
+
     @Override
     public void setRecoveryInterval(long interval, TimeUnit unit) {
         setRecoveryInterval(unit.toMillis(interval));
@@ -154,6 +172,7 @@ public final class AnnulusAggregationRepository extends ServiceSupport
     @Override
     public void setUseRecovery(boolean useRecovery) {
         this.useRecovery = useRecovery;
+        recovery.deliveries().setRecoveryRequired(useRecovery);
     }
 
     @Override

@@ -1,9 +1,13 @@
 package io.annulus.camel;
 
+import java.lang.reflect.Field;
+import java.util.concurrent.ExecutorService;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.apache.camel.CamelContext;
 import org.apache.camel.Endpoint;
 import org.apache.camel.Exchange;
+import org.apache.camel.processor.aggregate.AggregateProcessor;
 import org.apache.camel.spi.Synchronization;
 
 /** What this package needs of Camel and cannot get through an interface that versions 3 and 4 share. */
@@ -28,6 +32,18 @@ final class CamelInternals {
                     .invoke(target, callback);
         } catch (ReflectiveOperationException e) {
             throw unsupported(exchange.getContext(), e);
+        }
+    }
+
+    /** The aggregator has neither a getter nor a setter for it. */
+    static void replaceExecutor(
+            CamelContext context, AggregateProcessor aggregator, UnaryOperator<ExecutorService> change) {
+        try {
+            Field field = AggregateProcessor.class.getDeclaredField("executorService");
+            field.setAccessible(true);
+            field.set(aggregator, change.apply((ExecutorService) field.get(aggregator)));
+        } catch (ReflectiveOperationException e) {
+            throw unsupported(context, e);
         }
     }
 

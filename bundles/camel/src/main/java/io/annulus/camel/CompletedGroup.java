@@ -37,10 +37,17 @@ record CompletedGroup(UUID id, boolean isWaiting, int deliveries, String key, St
                 Arrays.copyOfRange(value, in.position(), value.length));
     }
 
+    int bytes() {
+        return FIXED_BYTES
+                + Codecs.STRING.encode(key).length
+                + Codecs.STRING.encode(exchangeId).length
+                + exchange.length;
+    }
+
     byte[] encode() {
         byte[] keyBytes = Codecs.STRING.encode(key);
         byte[] idBytes = Codecs.STRING.encode(exchangeId);
-        return ByteBuffer.allocate(FIXED_BYTES + keyBytes.length + idBytes.length + exchange.length)
+        return ByteBuffer.allocate(bytes())
                 .put(FORMAT)
                 .putLong(id.getMostSignificantBits())
                 .putLong(id.getLeastSignificantBits())

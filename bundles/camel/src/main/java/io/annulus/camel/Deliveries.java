@@ -37,10 +37,22 @@ final class Deliveries {
     private final Consumer<CompletedGroup> onFailure;
     private final Map<String, Delivery> byExchange = new ConcurrentHashMap<>();
 
+    /** Set before the routes start, and read by their threads. */
+    private volatile boolean isRecoveryRequired;
+
     Deliveries(GroupStore store, AggregatorTasks tasks, Consumer<CompletedGroup> onFailure) {
         this.store = store;
         this.tasks = tasks;
         this.onFailure = onFailure;
+    }
+
+    /** Whether a completed group that cannot be stored is refused. Programs for 79e56a9a rely on it being sent. */
+    boolean isRecoveryRequired() {
+        return isRecoveryRequired;
+    }
+
+    void setRecoveryRequired(boolean isRequired) {
+        isRecoveryRequired = isRequired;
     }
 
     /** Completes an open group, with an exchange that Camel is about to send. */
@@ -85,7 +97,18 @@ final class Deliveries {
         if (byExchange.containsKey(exchange.getExchangeId())) {
             exchange.setExchangeId(exchange.getContext().getUuidGenerator().generateUuid());
         }
-        return store.snapshot(key, exchange).map(CompletedGroup::taken);
+        try {
+            return Optional.of(store.snapshot(key, exchange).taken());
+        } catch (RuntimeException e) {
+            if (isRecoveryRequired) {
+                throw e;
+            }
+            LOG.warn(
+                    "The completed group '{}' is sent without recovery. Call setUseRecovery(true) to refuse such a group. {}",
+                    key,
+                    e.getMessage());
+            return Optional.empty();
+        }
     }
 
     private Delivery begin(Delivery delivery) {

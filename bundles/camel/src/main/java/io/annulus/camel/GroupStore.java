@@ -6,6 +6,7 @@ import io.annulus.api.Expected;
 import io.annulus.api.Keyspace;
 import io.annulus.api.ReadResult;
 import io.annulus.api.admin.FeatureLevel;
+import io.annulus.api.map.Codecs;
 import java.io.InputStream;
 import java.util.Optional;
 import java.util.UUID;
@@ -29,6 +30,7 @@ record GroupStore(
     static final String VERSION = "AnnulusAggregationVersion";
 
     private static final byte[] PLACEHOLDER = {};
+    private static final int COMPLETION_BYTES = 512;
 
     GroupStore(Keyspace keyspace, String name, String allowed, long leaseMillis) {
         this(
@@ -72,24 +74,32 @@ record GroupStore(
         return result.version();
     }
 
-    /** A group that has had no delivery. It is empty if the exchange cannot be stored, which Camel requires only of open groups. */
-    Optional<CompletedGroup> snapshot(String key, Exchange exchange) {
+    /** Leaves room for what a completion adds: a header, a few properties, and the correlation key in both. */
+    void requireRoomToComplete(String key, byte[] open) {
+        requireFits(key, open.length + COMPLETION_BYTES + 3 * Codecs.STRING.encode(key).length);
+    }
+
+    /** A group that has had no delivery. It throws if the exchange cannot be stored. */
+    CompletedGroup snapshot(String key, Exchange exchange) {
         try {
             if (exchange.getIn().getBody() instanceof InputStream body && !(body instanceof StreamCache)) {
-                throw new IllegalArgumentException("Its body is a stream. Convert it to a Serializable type.");
+                throw new IllegalArgumentException("The group '" + key
+                        + "' was not stored, because its body is a stream. Convert it to a Serializable type.");
             }
             CompletedGroup group = new CompletedGroup(
                     UUID.randomUUID(), true, 0, key, exchange.getExchangeId(), format.encode(exchange));
-            int bytes = group.encode().length;
-            if (bytes > keyspace.settings().maxValueBytes()) {
-                throw new IllegalArgumentException("It has " + bytes + " bytes. Raise the keyspace's maxValueBytes.");
-            }
-            return Optional.of(group);
-        } catch (RuntimeException e) {
-            LOG.warn("The completed group '{}' cannot be recovered. {}", key, e.getMessage());
-            return Optional.empty();
+            requireFits(key, group.bytes());
+            return group;
         } finally {
             MessageHelper.resetStreamCache(exchange.getIn());
+        }
+    }
+
+    private void requireFits(String key, int bytes) {
+        int most = keyspace.settings().maxValueBytes();
+        if (bytes > most) {
+            throw new IllegalArgumentException("The group '" + key + "' was not stored, because it needs " + bytes
+                    + " bytes and the limit is " + most + ". Raise the keyspace's maxValueBytes.");
         }
     }
 
@@ -104,10 +114,11 @@ record GroupStore(
             copyAndDelete(group, version);
             return true;
         }
-        long completedVersion = replaceOpen(group.key(), version, Optional.of(group.encode()));
+        byte[] encoded = group.encode();
+        long completedVersion = replaceOpen(group.key(), version, Optional.of(encoded));
         try {
             // Only this node could confirm a group that it delivers, so its copy cannot come too late.
-            if (!group.isWaiting() && insert(group)) {
+            if (!group.isWaiting() && insert(group.id(), encoded)) {
                 open.replace(group.key(), Expected.version(completedVersion), Optional.empty(), 0);
             } else {
                 finishMove(group);
@@ -119,7 +130,10 @@ record GroupStore(
         }
     }
 
-    /** An older node cannot read a completed group under a correlation key. A crash between these writes leaves the group twice. */
+    /**
+     * An older node cannot read a completed group under a correlation key. A crash between these writes leaves the group twice. Recovery must deliver
+     * the copy even if the open group is gone, because an older node's completion looks the same as this deletion.
+     */
     private void copyAndDelete(CompletedGroup group, long version) {
         insert(group);
         try {
@@ -132,9 +146,13 @@ record GroupStore(
         }
     }
 
-    boolean insert(CompletedGroup group) {
+    void insert(CompletedGroup group) {
+        insert(group.id(), group.encode());
+    }
+
+    private boolean insert(UUID id, byte[] encoded) {
         return completed
-                .replace(group.id().toString(), Expected.absent(), Optional.of(group.encode()), 0)
+                .replace(id.toString(), Expected.absent(), Optional.of(encoded), 0)
                 .applied();
     }
 

@@ -2,6 +2,7 @@ package io.annulus.camel;
 
 import io.annulus.api.AnnulusException;
 import io.annulus.camel.Deliveries.Delivery;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +33,9 @@ final class Recovery {
     private final Set<String> watched = ConcurrentHashMap.newKeySet();
     private final Map<String, Silence> silences = new ConcurrentHashMap<>();
 
+    /** When a scan first found a watched group due or unreadable. It then stays watched until it is deleted. */
+    private final Map<String, Long> overdueNanos = new ConcurrentHashMap<>();
+
     /** The groups that the last scan reported, by exchange id. */
     private volatile Map<String, String> due = Map.of();
 
@@ -51,6 +55,13 @@ final class Recovery {
         return aggregators;
     }
 
+    Duration lag() {
+        long nowNanos = System.nanoTime();
+        return Duration.ofNanos(overdueNanos.values().stream()
+                .mapToLong(sinceNanos -> nowNanos - sinceNanos)
+                .reduce(Math.max(0, nowNanos - sweep.checkedNanos()), Math::max));
+    }
+
     synchronized Set<String> scan(CamelContext context) {
         Map<String, String> found = new HashMap<>();
         for (Delivery delivery : deliveries.all()) {
@@ -62,9 +73,13 @@ final class Recovery {
         }
         attempt("read the keys", () -> sweep.advance(context, aggregators.track(context)));
         for (String id : List.copyOf(watched)) {
-            attempt("read the completed group " + id, () -> readIfDue(id)
-                    .ifPresent(group -> found.put(group.exchangeId(), id)));
+            if (!attempt("read the completed group " + id, () -> readIfDue(id)
+                    .ifPresent(group -> found.put(group.exchangeId(), id)))) {
+                overdueNanos.putIfAbsent(id, System.nanoTime());
+            }
         }
+        found.values().forEach(id -> overdueNanos.putIfAbsent(id, System.nanoTime()));
+        overdueNanos.keySet().retainAll(watched);
         due = found;
         return Set.copyOf(found.keySet());
     }
@@ -101,10 +116,13 @@ final class Recovery {
     }
 
     private Optional<CompletedGroup> readIfDue(String id) {
-        Optional<CompletedGroup> group = store.readCompleted(id)
-                .filter(found -> deliveries.of(found.exchangeId()).isEmpty());
-        if (group.isEmpty()) {
+        Optional<CompletedGroup> stored = store.readCompleted(id);
+        Optional<CompletedGroup> group =
+                stored.filter(found -> deliveries.of(found.exchangeId()).isEmpty());
+        if (stored.isEmpty() || group.isEmpty() && !overdueNanos.containsKey(id)) {
             watched.remove(id);
+        }
+        if (group.isEmpty()) {
             silences.remove(id);
         }
         return group.filter(found -> found.isWaiting() || isOrphan(id, found.delivery()));

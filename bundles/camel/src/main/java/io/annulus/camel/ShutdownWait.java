@@ -7,7 +7,10 @@ import org.apache.camel.spi.ShutdownStrategy;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Waits for exchanges by polling, as Camel's own shutdown does, and for at most its timeout. */
+/**
+ * Waits for exchanges by polling, as Camel's own shutdown does, and for at most its timeout. A step cannot be forced to end, so without that limit a
+ * stopped context could keep a route from running on any node.
+ */
 final class ShutdownWait {
     private static final Logger LOG = LoggerFactory.getLogger(ShutdownWait.class);
     private static final long POLL_MILLIS = 20;

@@ -38,10 +38,19 @@ final class Sweep {
     private final Map<String, Timer> timers = new HashMap<>();
     private final Set<String> unseen = new HashSet<>();
     private Cursor cursor = Cursor.start().keysOnly();
+    private boolean hasSkippedGroup;
+
+    /** Written by the scan, and read by any thread. */
+    private volatile long checkedNanos = System.nanoTime();
 
     Sweep(GroupStore store, Consumer<String> onCompleted) {
         this.store = store;
         this.onCompleted = onCompleted;
+    }
+
+    /** When the last pass ended that checked every group. */
+    long checkedNanos() {
+        return checkedNanos;
     }
 
     void advance(CamelContext context, Optional<TrackingStrategy> aggregator) {
@@ -56,12 +65,20 @@ final class Sweep {
             }
             cursor = page.next().orElse(Cursor.start().keysOnly());
             if (page.next().isEmpty()) {
-                timers.keySet().removeAll(unseen);
-                unseen.clear();
-                unseen.addAll(timers.keySet());
+                endPass();
                 return;
             }
         } while (System.nanoTime() - start < PART_NANOS);
+    }
+
+    private void endPass() {
+        timers.keySet().removeAll(unseen);
+        unseen.clear();
+        unseen.addAll(timers.keySet());
+        if (!hasSkippedGroup) {
+            checkedNanos = System.nanoTime();
+        }
+        hasSkippedGroup = false;
     }
 
     private void visit(CamelContext context, Optional<TrackingStrategy> aggregator, String key, long version) {
@@ -79,6 +96,7 @@ final class Sweep {
         } catch (AnnulusException outage) {
             throw outage;
         } catch (RuntimeException e) {
+            hasSkippedGroup = true;
             LOG.warn("The timeout of group '{}' was not checked. The next pass tries again.", key, e);
         }
     }
@@ -94,9 +112,8 @@ final class Sweep {
 
     private void timeOut(String key, long version, Exchange group) {
         group.setProperty(Exchange.AGGREGATED_COMPLETED_BY, AggregateProcessor.COMPLETED_BY_TIMEOUT);
-        store.snapshot(key, group).ifPresent(completed -> {
-            store.complete(completed, version);
-            onCompleted.accept(completed.id().toString());
-        });
+        CompletedGroup completed = store.snapshot(key, group);
+        store.complete(completed, version);
+        onCompleted.accept(completed.id().toString());
     }
 }

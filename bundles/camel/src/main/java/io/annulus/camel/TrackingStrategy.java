@@ -4,6 +4,7 @@ import io.annulus.camel.Deliveries.Delivery;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.apache.camel.AggregationStrategy;
+import org.apache.camel.CamelContext;
 import org.apache.camel.Exchange;
 import org.apache.camel.Route;
 import org.apache.camel.ShutdownableService;
@@ -21,12 +22,14 @@ final class TrackingStrategy implements AggregationStrategy, ShutdownableService
     /** The property of a recovered exchange with the number of its earlier deliveries. */
     private static final String RECOVERED = "AnnulusAggregationRecovered";
 
+    private final CamelContext context;
     private final AggregateProcessor aggregator;
     private final AggregationStrategy strategy;
     private final Deliveries deliveries;
     private final RunningGroups running;
 
     private TrackingStrategy(Route route, AggregateProcessor aggregator, Deliveries deliveries) {
+        this.context = route.getCamelContext();
         this.aggregator = aggregator;
         this.strategy = aggregator.getAggregationStrategy();
         this.deliveries = deliveries;
@@ -38,6 +41,7 @@ final class TrackingStrategy implements AggregationStrategy, ShutdownableService
             return installed;
         }
         TrackingStrategy tracking = new TrackingStrategy(route, aggregator, deliveries);
+        CamelInternals.replaceExecutor(tracking.context, aggregator, CallerRuns::wrap);
         aggregator.setAggregationStrategy(tracking);
         return tracking;
     }
@@ -141,6 +145,7 @@ final class TrackingStrategy implements AggregationStrategy, ShutdownableService
 
     @Override
     public void shutdown() {
+        CamelInternals.replaceExecutor(context, aggregator, CallerRuns::unwrap);
         if (strategy instanceof ShutdownableService service) {
             service.shutdown();
         }

@@ -11,6 +11,7 @@ import io.annulus.testkit.Fault;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -18,6 +19,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.apache.camel.AggregationStrategy;
@@ -30,6 +36,7 @@ import org.apache.camel.builder.Builder;
 import org.apache.camel.model.AggregateDefinition;
 import org.apache.camel.processor.aggregate.DefaultAggregateController;
 import org.apache.camel.processor.aggregate.StringAggregationStrategy;
+import org.apache.camel.support.DefaultExchange;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -170,15 +177,79 @@ class AggregatorRecoveryTest extends WithAggregators {
     }
 
     @Test
-    void discardedGroupIsNotKeptAndAnUnstorableOneIsSent() throws Exception {
+    void discardedGroupIsNotKept() throws Exception {
         DefaultAggregateController controller = new DefaultAggregateController();
         CamelContext camel = node(groups(1), AggregationStrategies.useLatest(), each -> each.completionSize(2)
                 .aggregateController(controller)
                 .process(target));
         send(camel, "discarded");
         assertEquals(1, controller.forceDiscardingOfGroup("k"));
-        send(camel, "a", Optional.of("b"));
+        assertDelivered();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void lastMessageThatCannotBeStoredFailsAndLeavesItsGroup(int size) throws Exception {
+        CamelContext camel = node(groups(1), AggregationStrategies.useLatest(), each -> each.completionSize(size)
+                .process(target));
+        send(camel, Collections.nCopies(size - 1, "a").toArray());
+        for (Object body : List.of(new Object(), new byte[keyspace(1).settings().maxValueBytes()])) {
+            assertThrows(CamelExecutionException.class, () -> send(camel, body));
+        }
+        send(camel, "b");
+        assertDelivered("b");
+    }
+
+    @Test
+    void repositoryWithoutALeaseTimeSendsAGroupThatCannotBeStored() throws Exception {
+        AnnulusAggregationRepository groups = new AnnulusAggregationRepository(keyspace(1), "groups", "");
+        send(
+                node(groups, AggregationStrategies.useLatest(), each -> each.completionSize(2)
+                        .process(target)),
+                "a",
+                Optional.of("b"));
         assertDelivered("Optional[b]");
+    }
+
+    @Test
+    void largestOpenGroupHasRoomToComplete() throws Exception {
+        DefaultAggregateController controller = new DefaultAggregateController();
+        CamelContext camel = node(groups(1), AggregationStrategies.useLatest(), each -> each.completionSize(2)
+                .aggregateController(controller)
+                .setBody(Builder.constant("large"))
+                .process(target));
+        int bytes = keyspace(1).settings().maxValueBytes();
+        Exchange message;
+        do {
+            bytes -= 100;
+            message = new DefaultExchange(camel);
+            message.getIn().setBody(List.of(new byte[bytes]));
+        } while (camel.createProducerTemplate().send("direct:in", message).isFailed());
+        controller.forceCompletionOfGroup("k");
+        assertDelivered("large");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void groupThatTheExecutorRejectsIsDeliveredAndRecovered(boolean isSilent) throws Exception {
+        ExecutorService full = isSilent
+                ? new ThreadPoolExecutor(
+                        1, 1, 0, TimeUnit.SECONDS, new SynchronousQueue<>(), new ThreadPoolExecutor.DiscardPolicy())
+                : Executors.unconfigurableExecutorService(
+                        new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS, new SynchronousQueue<>()));
+        full.submit(() -> new CompletableFuture<>().get());
+        try {
+            AtomicInteger tries = new AtomicInteger();
+            CamelContext camel = node(groups(1), each -> each.completionSize(2)
+                    .executorService(full)
+                    .process(group -> (tries.incrementAndGet() == 1 ? brokenTarget : target).process(group)));
+            camel.getShutdownStrategy().setTimeout(1);
+            send(camel, "a", "b");
+            assertTrue(tries.get() > 0, "The sender's thread has not delivered the group.");
+            assertDelivered("ab");
+        } finally {
+            full.shutdownNow();
+        }
     }
 
     @Test

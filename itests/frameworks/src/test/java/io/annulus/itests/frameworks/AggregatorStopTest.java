@@ -4,10 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.api.Keyspace;
 import io.annulus.camel.AnnulusAggregationRepository;
+import io.annulus.rig.process.Await;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -91,8 +93,8 @@ class AggregatorStopTest extends WithAggregators {
 
     @Test
     void unsentGroupIsGivenUpAfterAnotherRouteHasStoppedTheRepository() throws Exception {
-        ExecutorService dropping = new ThreadPoolExecutor(
-                1, 1, 0, TimeUnit.SECONDS, new SynchronousQueue<>(), new ThreadPoolExecutor.DiscardPolicy());
+        ExecutorService dropping = Executors.unconfigurableExecutorService(new ThreadPoolExecutor(
+                1, 1, 0, TimeUnit.SECONDS, new SynchronousQueue<>(), new ThreadPoolExecutor.DiscardPolicy()));
         dropping.shutdown();
         AnnulusAggregationRepository groups = groups(1);
         CamelContext camel = node(groups, each -> each.completionSize(2)
@@ -103,6 +105,19 @@ class AggregatorStopTest extends WithAggregators {
         removeWithoutWaiting(send(camel, "a", "b"));
         node(groups(2), each -> each.completionSize(2).process(target));
         assertDelivered("ab");
+    }
+
+    @Test
+    void removalOfARouteEndsTheThreadsOfItsAggregator() throws Exception {
+        CompletableFuture<Thread> sender = new CompletableFuture<>();
+        CamelContext camel = node(groups(1), each -> each.completionSize(1)
+                .parallelProcessing()
+                .routeId("in")
+                .process(group -> sender.complete(Thread.currentThread())));
+        send(camel, "a");
+        assertDelivered();
+        removeWithoutWaiting(camel);
+        Await.until("the pool has ended", () -> !sender.join().isAlive());
     }
 
     private static void removeWithoutWaiting(CamelContext camel) throws Exception {

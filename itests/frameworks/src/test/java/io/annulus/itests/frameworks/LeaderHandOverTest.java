@@ -8,14 +8,19 @@ import io.annulus.camel.AnnulusClusterService;
 import io.annulus.rig.process.Await;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import org.apache.camel.CamelContext;
+import org.apache.camel.Exchange;
 import org.apache.camel.cluster.CamelClusterEventListener;
 import org.apache.camel.cluster.CamelClusterMember;
 import org.apache.camel.cluster.CamelClusterView;
 import org.apache.camel.impl.cluster.ClusteredRoutePolicy;
+import org.apache.camel.support.DefaultExchange;
+import org.apache.camel.support.SynchronizationAdapter;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -55,15 +60,7 @@ class LeaderHandOverTest extends OnThreeNodes {
         begun.await();
         viewOf(second);
 
-        FutureTask<Boolean> stopped = new FutureTask<>(() -> {
-            switch (stop) {
-                case CONTEXT, CONTEXT_WITH_POLICY -> leader.stop();
-                case ROUTE -> leader.getRouteController().stopRoute("job");
-                case VIEW -> first.stopView("job");
-            }
-            return true;
-        });
-        Await.NEW_THREAD.execute(stopped);
+        FutureTask<Boolean> stopped = begin(stop, leader);
         boolean isWholeContext = stop == Stop.CONTEXT || stop == Stop.CONTEXT_WITH_POLICY;
         Await.until("the stop has begun", () -> isWholeContext ? leader.isStopping() : !first.isLeader("job"));
         cluster.advance(LEASE.multipliedBy(2));
@@ -75,10 +72,45 @@ class LeaderHandOverTest extends OnThreeNodes {
         if (isWholeContext) {
             assertEquals(0, fenced.getCount(), "The exchange has missed its later steps.");
         }
-        Await.until("the follower leads", () -> {
-            cluster.advance(Duration.ofMillis(100));
-            return second.isLeader("job");
-        });
+        awaitSecondLeader();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"CONTEXT", "ROUTE"})
+    void stepThatOutlastsTheShutdownTimeoutIsTheLastAndHasALowerToken(Stop stop) throws Exception {
+        CompletableFuture<Long> token = new CompletableFuture<>();
+        CompletableFuture<Void> end = new CompletableFuture<>();
+        CompletableFuture<String> outcome = new CompletableFuture<>();
+        CamelContext leader = camel(
+                routes -> routes.from("master:job:timer:job?delay=0")
+                        .routeId("job")
+                        .process(first.fence("job"))
+                        .process(exchange -> {
+                            exchange.getUnitOfWork().addSynchronization(new SynchronizationAdapter() {
+                                @Override
+                                public void onDone(Exchange ended) {
+                                    outcome.complete(ended.isFailed() ? "failed" : "succeeded");
+                                }
+                            });
+                            token.complete(exchange.getIn().getHeader(AnnulusClusterService.TOKEN, Long.class));
+                            end.join();
+                        })
+                        .process(exchange -> outcome.complete("went on")),
+                first);
+        leader.getShutdownStrategy().setTimeUnit(TimeUnit.MILLISECONDS);
+        leader.getShutdownStrategy().setTimeout(200);
+        cluster.advance(LEASE);
+        token.get();
+        Exchange next = new DefaultExchange(viewOf(second).getCamelContext());
+
+        FutureTask<Boolean> stopped = begin(stop, leader);
+        awaitSecondLeader();
+        end.complete(null);
+
+        assertEquals("failed", outcome.get());
+        second.fence("job").process(next);
+        assertTrue(next.getIn().getHeader(AnnulusClusterService.TOKEN, Long.class) > token.get());
+        stopped.get();
     }
 
     @Test
@@ -106,6 +138,26 @@ class LeaderHandOverTest extends OnThreeNodes {
             return announced.contains("two");
         });
         assertEquals(List.of(view.getLeader().orElseThrow()), view.getMembers());
+    }
+
+    private FutureTask<Boolean> begin(Stop stop, CamelContext leader) {
+        FutureTask<Boolean> stopped = new FutureTask<>(() -> {
+            switch (stop) {
+                case CONTEXT, CONTEXT_WITH_POLICY -> leader.stop();
+                case ROUTE -> leader.getRouteController().stopRoute("job");
+                case VIEW -> first.stopView("job");
+            }
+            return true;
+        });
+        Await.NEW_THREAD.execute(stopped);
+        return stopped;
+    }
+
+    private void awaitSecondLeader() throws Exception {
+        Await.until("the follower leads", () -> {
+            cluster.advance(Duration.ofMillis(100));
+            return second.isLeader("job");
+        });
     }
 
     private CamelClusterView viewOf(AnnulusClusterService service) throws Exception {

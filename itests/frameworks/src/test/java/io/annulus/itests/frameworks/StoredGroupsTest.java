@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.api.Keyspace;
 import io.annulus.api.UnavailableException;
@@ -191,6 +192,26 @@ class StoredGroupsTest extends OnThreeNodes {
     }
 
     @Test
+    void lagGrowsUntilAFailedGroupIsDelivered() throws Exception {
+        putCompleted("completed/groups/00000000-0000-0001-0000-000000000002");
+        Await.until("it is found", () -> other.scan(camel).contains("e1"));
+        long foundNanos = System.nanoTime();
+        other.recover(camel, "e1");
+        assertTrue(stillLagsBehind(foundNanos));
+        other.confirm(camel, "e1");
+        Await.until("recovery has caught up", () -> !stillLagsBehind(foundNanos));
+    }
+
+    @Test
+    void lagGrowsWhileAGroupIsUnreadable() throws Exception {
+        write("aggregation/groups/k", new byte[] {1});
+        long damagedNanos = System.nanoTime();
+        assertTrue(stillLagsBehind(damagedNanos));
+        open("k");
+        Await.until("recovery has caught up", () -> !stillLagsBehind(damagedNanos));
+    }
+
+    @Test
     void invalidSettingsAreRefused() {
         assertThrows(
                 IllegalArgumentException.class,
@@ -198,6 +219,11 @@ class StoredGroupsTest extends OnThreeNodes {
         assertThrows(IllegalArgumentException.class, () -> other.setRecoveryInterval(0));
         other.setMaximumRedeliveries(3);
         assertThrows(IllegalArgumentException.class, other::start);
+    }
+
+    private boolean stillLagsBehind(long nanos) {
+        other.scan(camel);
+        return System.nanoTime() - nanos <= other.getRecoveryLag().toNanos();
     }
 
     /** The bodies that node 2 recovers in four passes over the keys, a lease time apart. */
