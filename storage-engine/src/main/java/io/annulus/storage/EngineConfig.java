@@ -37,6 +37,8 @@ public record EngineConfig(
 
     private static final int MEMTABLES = 3;
 
+    private static final int EARLIEST_PART = 8;
+
     public EngineConfig {
         Objects.requireNonNull(compaction, "compaction");
         atLeast("memtable bytes", memtableBytes, 1 << 10);
@@ -60,9 +62,14 @@ public record EngineConfig(
         return memtableBytes / 2;
     }
 
-    /** Whether memtables of so many bytes, beside a log segment of so many, are to be written out. */
-    boolean isFull(long heldBytes, long segmentBytes) {
-        return heldBytes >= memtableBytes || segmentBytes >= Memtable.MAX_TURNOVER * memtableBytes;
+    /**
+     * Whether memtables of so many bytes, beside a log segment of so many, are to be written out.
+     *
+     * @param earliness from 0 to 1, which lowers the limits by an eighth
+     */
+    boolean isFull(long heldBytes, long segmentBytes, double earliness) {
+        double limit = memtableBytes * (1 - earliness / EARLIEST_PART);
+        return heldBytes >= limit || segmentBytes >= Memtable.MAX_TURNOVER * limit;
     }
 
     private static void atLeast(String what, long value, long least) {

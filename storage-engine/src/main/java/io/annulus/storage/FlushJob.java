@@ -18,7 +18,7 @@ record FlushJob(List<Unit> units, long segment, long segmentBytes) {
 
     /** Whether they are written out since memory or log were full, and not for their age or since somebody asked for it. */
     boolean isFull(EngineConfig config) {
-        return config.isFull(bytes(), segmentBytes);
+        return config.isFull(bytes(), segmentBytes, 1);
     }
 
     /** Their size in memory. */

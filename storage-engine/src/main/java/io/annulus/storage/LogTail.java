@@ -18,6 +18,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
@@ -63,6 +64,9 @@ final class LogTail {
     private long firstOfSegment;
     private long loggedBefore;
     private long memtableBytes;
+    /** Differs between nodes, so that replicas of the same writes do not flush and compact at the same moment. */
+    private double earliness;
+
     private boolean ended;
 
     /** Of the log thread: the newest segment in which anything was synced. */
@@ -135,6 +139,7 @@ final class LogTail {
 
     private void goOnIn(LogSegment next) {
         segment++;
+        earliness = new SplittableRandom(logId + segment).nextDouble();
         firstOfSegment = lastSequence + 1;
         writer = Optional.of(new SegmentWriter(next, logId, segment, lastSequence, synced));
         large = Optional.of(values.log(segment, parts.config().directBytes()));
@@ -298,7 +303,7 @@ final class LogTail {
 
     /** Whether memtables are to be written out. */
     boolean isFull() {
-        return parts.config().isFull(memtableBytes, segmentBytes);
+        return parts.config().isFull(memtableBytes, segmentBytes, earliness);
     }
 
     /**

@@ -355,7 +355,9 @@ public final class LsmEngine implements StorageEngine {
      * as: what comes after that is held back by it. Loop.
      */
     private boolean isForegroundPressed() {
-        return memory.bytes() > parts.config().memtableBytes() || pipeline.isPressed() || reads.isPressed();
+        return tables.values().stream().anyMatch(table -> !table.view().frozen().isEmpty())
+                || pipeline.isPressed()
+                || reads.isPressed();
     }
 
     private LsmTable newTable(TableSpec spec) {
