@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /** An owner's answers to the gateways of its own ring. Owned by the event loop. */
@@ -25,6 +26,8 @@ public final class MemberHandler {
 
     /** Comparisons leave room for writes. */
     private static final int MOST_FOR_COMPARISON = 192;
+
+    private static final long MOST_REST_MILLIS = 200;
 
     private final Peers peers;
     private final RegionHost host;
@@ -56,7 +59,8 @@ public final class MemberHandler {
         Consumer<Throwable> failed =
                 failure -> done.accept(refusal("cannot use keyspace '" + name + "': " + failure.getMessage()));
         if (request instanceof Request.Store store) {
-            Completion<Boolean> stored = Completion.of(any -> done.accept(new Reply.Done()), failed);
+            Completion<Boolean> stored =
+                    Completion.of(any -> afterRest(store, () -> done.accept(new Reply.Done())), failed);
             keyspace.get().store(store.ringEpoch(), store.records(), stored);
         } else if (request instanceof Request.CompareSum compare) {
             Consumer<List<Long>> read =
@@ -68,6 +72,19 @@ public final class MemberHandler {
                             () -> failed.accept(new IllegalStateException("its ring is older than the gateway's")));
         } else {
             hashes(keyspace.get(), (Request.AskHashes) request, done, failed);
+        }
+    }
+
+    /** A late reply slows a full sync. A backlog only counts, because its sender alone knows how fast it grows. */
+    private void afterRest(Request.Store store, Runnable reply) {
+        long bytes = store.records().stream()
+                .mapToLong(entry -> Budget.RECORD_BYTES + entry.record().length)
+                .sum();
+        long restNanos = peers.loop().background().restAfter(Budget.Job.LINKS, bytes);
+        if (store.isBacklog() || restNanos == 0) {
+            reply.run();
+        } else {
+            peers.after(Math.min(MOST_REST_MILLIS, TimeUnit.NANOSECONDS.toMillis(restNanos)), reply);
         }
     }
 
