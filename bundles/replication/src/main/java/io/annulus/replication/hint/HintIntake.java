@@ -5,6 +5,7 @@ import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.EventLoop;
 import io.annulus.api.runtime.TimeSource;
 import io.annulus.spi.loop.Budget;
+import io.annulus.support.scan.Pacer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -26,9 +27,11 @@ public final class HintIntake {
     private final EventLoop loop;
     private final TimeSource time;
     private final Budget budget;
+    private final Pacer pacer;
     private final long bytesPerSecond;
     private final List<Offer> waiting = new ArrayList<>();
     private OptionalLong offeredNanos = OptionalLong.empty();
+    private boolean awaitsTurn;
     private double room;
     private long filledNanos;
     private Cancellable next = () -> {};
@@ -37,6 +40,7 @@ public final class HintIntake {
         this.loop = loop;
         this.budget = loop.background();
         this.time = time;
+        this.pacer = new Pacer(loop, time, Budget.Job.HINTS, Long.MAX_VALUE, false);
         this.bytesPerSecond = bytesPerSecond;
         this.room = burst();
         this.filledNanos = time.nanos();
@@ -67,6 +71,7 @@ public final class HintIntake {
     /** Grants nothing more. */
     public void close() {
         next.cancel();
+        pacer.close();
         waiting.clear();
     }
 
@@ -88,15 +93,24 @@ public final class HintIntake {
         long now = time.nanos();
         room = Math.min(burst(), room + (now - filledNanos) * 1e-9 * bytesPerSecond);
         filledNanos = now;
-        while (room > 0 && !waiting.isEmpty() && budget.restNanos(Budget.Job.HINTS) == 0) {
-            Offer offer = waiting.remove(0);
-            room -= offer.bytes();
-            budget.spend(Budget.Job.HINTS, offer.from().isPresent() ? offer.bytes() : 0);
-            offer.granted().run();
+        if (waiting.isEmpty() || awaitsTurn) {
+            return;
         }
-        if (!waiting.isEmpty()) {
-            next = loop.schedule(1 + Math.max(limitNanos(), budget.restNanos(Budget.Job.HINTS)), this::grant);
+        if (room > 0) {
+            awaitsTurn = true;
+            pacer.await(this::grantFirst);
+        } else {
+            next = loop.schedule(1 + limitNanos(), this::grant);
         }
+    }
+
+    private void grantFirst() {
+        Offer offer = waiting.remove(0);
+        room -= offer.bytes();
+        pacer.spend(offer.from().isPresent() ? offer.bytes() : 0);
+        awaitsTurn = false;
+        next = loop.schedule(0, this::grant);
+        offer.granted().run();
     }
 
     private long limitNanos() {

@@ -3,6 +3,8 @@ package io.annulus.replication.hint;
 import io.annulus.api.cluster.NodeId;
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.EventLoop;
+import io.annulus.spi.loop.Budget;
+import io.annulus.support.scan.Pacer;
 import java.util.Collection;
 import java.util.Map;
 import java.util.TreeMap;
@@ -20,6 +22,7 @@ public final class HintReplayer {
     private final HintStore store;
     private final HintTransport transport;
     private final HintCensus census;
+    private final Pacer pacer;
     private final Map<NodeId, HintSweep> sweeps = new TreeMap<>();
     private Cancellable tick = () -> {};
 
@@ -27,6 +30,7 @@ public final class HintReplayer {
         this.loop = loop;
         this.store = store;
         this.transport = transport;
+        this.pacer = new Pacer(loop, store.time(), Budget.Job.HINTS, Long.MAX_VALUE, false);
         this.census = new HintCensus(loop, store);
     }
 
@@ -45,6 +49,7 @@ public final class HintReplayer {
     public void close() {
         tick.cancel();
         census.close();
+        pacer.close();
         sweeps.values().forEach(HintSweep::close);
     }
 
@@ -54,7 +59,7 @@ public final class HintReplayer {
         sweeps.values().removeIf(HintSweep::isOver);
         for (NodeId owner : store.owners()) {
             if (transport.isDue(owner)) {
-                sweeps.computeIfAbsent(owner, any -> new HintSweep(loop, owner, store, transport))
+                sweeps.computeIfAbsent(owner, any -> new HintSweep(pacer, owner, store, transport))
                         .resume();
             }
         }

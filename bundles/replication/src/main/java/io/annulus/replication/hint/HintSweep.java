@@ -2,12 +2,12 @@ package io.annulus.replication.hint;
 
 import io.annulus.api.cluster.NodeId;
 import io.annulus.api.runtime.Completion;
-import io.annulus.api.runtime.EventLoop;
 import io.annulus.api.runtime.TimeSource;
 import io.annulus.api.storage.Durability;
 import io.annulus.api.storage.Entry;
 import io.annulus.spi.loop.Budget;
 import io.annulus.support.loop.Steps;
+import io.annulus.support.scan.Pacer;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -27,9 +27,8 @@ final class HintSweep {
 
     private record Unsent(Entry entry, Completion<Boolean> ended) {}
 
-    private final EventLoop loop;
     private final TimeSource time;
-    private final Budget budget;
+    private final Pacer pacer;
     private final NodeId owner;
     private final HintStore store;
     private final HintTransport transport;
@@ -46,9 +45,8 @@ final class HintSweep {
     private boolean over;
     private boolean closed;
 
-    HintSweep(EventLoop loop, NodeId owner, HintStore store, HintTransport transport) {
-        this.loop = loop;
-        this.budget = loop.background();
+    HintSweep(Pacer pacer, NodeId owner, HintStore store, HintTransport transport) {
+        this.pacer = pacer;
         this.time = store.time();
         this.owner = owner;
         this.store = store;
@@ -59,7 +57,7 @@ final class HintSweep {
     void resume() {
         if (!busy && !closed && !over) {
             busy = true;
-            takeBatch();
+            pacer.await(this::takeBatch);
         }
     }
 
@@ -77,20 +75,24 @@ final class HintSweep {
             busy = false;
             return;
         }
-        long restNanos = budget.restNanos(Budget.Job.HINTS);
-        if (restNanos > 0) {
-            loop.schedule(restNanos, () -> {
-                busy = false;
-                resume();
-            });
-            return;
-        }
-        limit = store.entriesOf(owner, budget.sliceBytes(BATCH_BYTES));
+
+        int slice = pacer.sliceBytes(BATCH_BYTES);
+        pacer.charge(slice);
+        limit = store.entriesOf(owner, slice);
 
         if (after.isEmpty()) {
             beganNanos = store.appendedBefore(owner);
         }
-        store.take(owner, after, limit, Completion.of(this::offer, cause -> giveBack()));
+        store.take(
+                owner,
+                after,
+                limit,
+                Completion.of(
+                        entries -> {
+                            pacer.charge(-slice);
+                            offer(entries);
+                        },
+                        cause -> giveBack()));
     }
 
     /** The owner is charged for the bytes that are offered, so the batch is read first. */
@@ -102,7 +104,7 @@ final class HintSweep {
         } else {
             long offeredNanos = time.nanos();
             long bytes = entries.stream().mapToLong(HintStore::bytesOf).sum();
-            budget.spend(Budget.Job.HINTS, bytes + (long) Budget.LOOKUP_BYTES * entries.size());
+            pacer.charge(bytes + (long) Budget.LOOKUP_BYTES * entries.size());
             transport.offer(owner, (int) Math.min(Integer.MAX_VALUE, bytes), granted -> {
                 if (granted && !closed) {
                     deliver(entries);
@@ -198,7 +200,7 @@ final class HintSweep {
         if (rest || closed) {
             busy = false;
         } else {
-            takeBatch();
+            pacer.await(this::takeBatch);
         }
     }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.annulus.api.cluster.NodeId;
 import io.annulus.simulator.SimulatedNode;
 import io.annulus.simulator.SimulatedWorld;
+import io.annulus.spi.loop.Budget;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,6 +31,26 @@ class HintIntakeTest {
 
         assertEquals(100, granted.size(), 4);
         assertEquals(50, granted.stream().filter("one"::equals).count(), 2);
+    }
+
+    @Test
+    void anOfferIsGrantedWhileThisNodesOwnHintsKeepTheBudgetSpent() {
+        Budget budget = node.loop().background();
+        for (int millis = 0; millis < 2_000; millis += 10) {
+            world.after(
+                    Duration.ofMillis(millis),
+                    () -> node.run(() -> {
+                        budget.noteClients(
+                                node.time().nanos(), Duration.ofSeconds(1).toNanos(), 1);
+                        budget.spend(Budget.Job.HINTS, 100_000);
+                    }));
+        }
+        world.runFor(Duration.ofMillis(500));
+
+        node.run(() -> intake.offered(ONE, 1, () -> granted.add("one")));
+        world.runFor(Duration.ofMillis(500));
+
+        assertEquals(List.of("one"), granted);
     }
 
     private void offerAgainAndAgain(NodeId from) {
