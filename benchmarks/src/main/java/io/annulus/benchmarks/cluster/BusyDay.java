@@ -95,6 +95,7 @@ final class BusyDay {
 
     private void withoutLoad() throws IOException, InterruptedException {
         Function<Load.Listener, Load> none = listener -> () -> 0;
+        pass();
         phase("backup", "", none, this::backUp);
         nodes.node(cluster.nodes() - 1).kill();
         WarmUp.writeKeys(mix.store(), mix.dataset(), mix.dataset().keys() * 3 / 4, Runnable::run);
@@ -162,6 +163,8 @@ final class BusyDay {
         spawn(nodes.node(cluster.nodes() - 1), cluster.nodes());
         node.awaitMembersUp(cluster.nodes(), (int) JOB_LIMIT.toSeconds());
         await("Hinted handoff", () -> node.annulus().hints().values().stream().allMatch(hints -> hints.records() == 0));
+        await("Catching up", () -> node.annulus().members().stream()
+                .noneMatch(view -> view.member().isCatchingUp()));
     }
 
     private void join() throws IOException, InterruptedException {
