@@ -16,6 +16,7 @@ import io.annulus.replication.admin.Drain;
 import io.annulus.replication.admin.StoreAnnulus;
 import io.annulus.replication.bulk.Pages;
 import io.annulus.replication.cas.Consensus;
+import io.annulus.replication.cas.ReadTargets;
 import io.annulus.replication.cas.VoteRecords;
 import io.annulus.replication.catchup.CatchUp;
 import io.annulus.replication.client.Access;
@@ -189,7 +190,14 @@ final class RequestPath {
         cutoffs = new Cutoffs(node, versioning, new BallotFloors(storage.system()));
         leases = new NodeLeases(node, environment.rings(), storage);
         consensus = new Consensus(
-                node, new VoteRecords(node, versioning, reads::order), local, cutoffs, retention, leases, admission);
+                node,
+                new VoteRecords(
+                        node, versioning, new ReadTargets(node, reads::order, reads::isLastResort, reads.times())),
+                local,
+                cutoffs,
+                retention,
+                leases,
+                admission);
         operations = new Operations(node, admission, discards::count, writeIds);
         pages = new Pages(node, reads, consensus, versioning);
         protocols = newProtocols(writeIds);

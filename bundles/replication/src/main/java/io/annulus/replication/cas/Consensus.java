@@ -74,7 +74,9 @@ public final class Consensus {
             }
             // An owner whose floor has risen would otherwise refuse every round that the others decide first.
             ballots.sawIn(node.ring().epoch(), reply.promised());
-            node.requests().answer(from.node(), reply.requestId(), reply);
+            if (!node.requests().answer(from.node(), reply.requestId(), reply)) {
+                shared.records().targets().times().answeredLate(reply.requestId(), from.node(), node.now());
+            }
         });
     }
 

@@ -14,6 +14,7 @@ import io.annulus.api.storage.Durability;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Placement;
 import io.annulus.replication.context.Underway;
+import io.annulus.replication.load.ReplicaTimes;
 import io.annulus.replication.space.FullDisks;
 import io.annulus.spi.consensus.AcceptorState;
 import io.annulus.spi.consensus.BallotReply;
@@ -34,29 +35,31 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * One request to all owners of a key, and their votes. It succeeds with a majority of each set of owners, where a vote counts only from the
+ * One request to the owners of a key, and their votes. It succeeds with a majority of each set of owners, where a vote counts only from the
  * data directory that the ring names. Used once, on the event loop.
  */
 final class Phase {
     /** After one owner has refused, the others get this long to form a majority. */
     private static final int PATIENCE_MILLIS = 10;
 
-    /** A read asks an owner with a slow disk only after this long. Its state lags, and a difference would cost a round of writes. */
-    private static final int DEFERRAL_MILLIS = 50;
-
     /** The least wait for a large value once a majority has voted. */
     private static final int VALUE_MILLIS = 50;
+
+    private record Call(long id, NodeId owner, long sentNanos) {}
 
     private final NodeContext node;
     private final Underway proposer;
     private final Placement placement;
     private final VoteRecords records;
     private final Consumer<Phase> ended;
-    private final List<Long> requests = new ArrayList<>();
+    private final ReplicaTimes times;
+    private final List<Call> open = new ArrayList<>();
     private final Map<NodeId, BallotReply> replies = new LinkedHashMap<>();
     private final Set<NodeId> asked = new HashSet<>();
     private final List<RingMember> deferred = new ArrayList<>();
     private Cancellable deferral = () -> {};
+    private Consumer<RingMember> ask;
+    private boolean isRead;
     private final FullDisks full = new FullDisks();
     private long deadlineNanos;
     private long highestRefusal;
@@ -68,6 +71,7 @@ final class Phase {
     /** @param ended is called once and never before {@link #start} returns, unless the phase is closed */
     Phase(NodeContext node, Underway proposer, Placement placement, VoteRecords records, Consumer<Phase> ended) {
         this.records = records;
+        this.times = records.targets().times();
         this.proposer = proposer;
         this.node = node;
         this.placement = placement;
@@ -84,10 +88,22 @@ final class Phase {
         source = mayBeBrief && claim == SpaceClaim.ORDINARY ? records.sourceIn(keyspace, placement) : Optional.empty();
         beganNanos = node.now();
         deadlineNanos = beganNanos + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
-        TimeLeft left = TimeLeft.until(deadlineNanos, node.now());
-        Consumer<RingMember> ask = owner -> {
-            long id = node.requests().register(owner.node(), reply -> onReply(keyspace, owner, voteIn(owner, reply)));
-            requests.add(id);
+        isRead = record.length == 0;
+        ask = owner -> {
+            long now = node.now();
+            TimeLeft left = TimeLeft.until(deadlineNanos, now);
+            long id = node.requests().register(owner.node(), reply -> {
+                BallotReply vote = voteIn(owner, reply);
+                // An owner that refuses counts as silent, so that later reads prefer the others.
+                if (isRead && isVote(vote)) {
+                    times.answered(owner.node(), now, node.now());
+                }
+                onReply(keyspace, owner, vote);
+            });
+            open.add(new Call(id, owner.node(), now));
+            if (isRead) {
+                times.asked(owner.node(), now);
+            }
             Message request;
             if (claim != SpaceClaim.ORDINARY) {
                 request = new Reserve.Ballot(id, placement.epoch(), left, keyspace, key, record);
@@ -100,25 +116,25 @@ final class Phase {
                 asked.add(owner.node());
             }
         };
+        ReadTargets.Spare spare = isRead
+                ? records.targets().spare(placement, source, deadlineNanos - beganNanos)
+                : ReadTargets.Spare.NONE;
+        deferred.addAll(spare.owners());
         for (RingMember owner : placement.writers()) {
-            if (!node.isReachable(owner)) {
-                continue;
-            }
-            if (record.length == 0
-                    && node.slowDisks().include(owner.node())
-                    && isMajority(placement, node::isResponsive)) {
-                deferred.add(owner);
-            } else {
+            if (node.isReachable(owner) && !deferred.contains(owner)) {
                 ask.accept(owner);
             }
         }
         if (!deferred.isEmpty()) {
-            deferral = node.after(DEFERRAL_MILLIS, () -> {
-                deferred.forEach(ask);
-                deferred.clear();
-            });
+            boolean areEnoughAsked = isMajority(placement, owner -> asked.contains(owner.node()));
+            deferral = node.loop().schedule(areEnoughAsked ? spare.afterNanos() : 0, this::askDeferred);
         }
         timer = node.after(isMajority(placement, this::mayStillVote) ? timeoutMillis : 0, this::end);
+    }
+
+    private void askDeferred() {
+        deferred.forEach(ask);
+        deferred.clear();
     }
 
     FullDisks full() {
@@ -157,7 +173,13 @@ final class Phase {
     void close() {
         deferral.cancel();
         timer.cancel();
-        requests.forEach(node.requests()::forget);
+        for (Call call : open) {
+            node.requests().forget(call.id());
+            if (isRead && !replies.containsKey(call.owner())) {
+                times.leftOpen(call.id(), call.owner(), call.sentNanos());
+            }
+        }
+        open.clear();
     }
 
     private ReplicaAnswer answerOf(RingMember owner) {
@@ -193,6 +215,9 @@ final class Phase {
             return;
         }
         replies.put(owner.node(), reply);
+        if (!hasVoted(owner)) {
+            askDeferred();
+        }
         if (reply.status() == ReplicaStatus.WRONG_EPOCH) {
             node.ring().learnFrom(node.endpointOf(owner));
         }

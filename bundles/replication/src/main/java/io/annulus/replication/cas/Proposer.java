@@ -249,8 +249,8 @@ final class Proposer extends Underway {
         state = state.to(State.PREPARING);
         long askedNanos = node.now();
         long turnMillis = pace.turnMillis(batch.callMillis());
-        byte[] promise =
-                records.encode(AcceptorState.promise(ballot.get(), node.clock().next()));
+        byte[] promise = records.format()
+                .encode(AcceptorState.promise(ballot.get(), node.clock().next()));
         ask(
                 promise,
                 turnMillis,
@@ -352,7 +352,7 @@ final class Proposer extends Underway {
                 state = state.to(State.PROPOSING);
                 AcceptorState proposal = new AcceptorState(ballot, ballot, shortage.propose(batch, stored, ballot));
                 long askedNanos = node.now();
-                ask(records.encode(proposal), states -> {
+                ask(records.format().encode(proposal), states -> {
                     pace.accepted(node.millisSince(askedNanos));
                     finish();
                 });

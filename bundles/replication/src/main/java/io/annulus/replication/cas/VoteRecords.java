@@ -11,13 +11,11 @@ import io.annulus.spi.consensus.KeyBallot;
 import io.annulus.spi.consensus.KeyValue;
 import io.annulus.spi.version.RecordFormat;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -33,12 +31,11 @@ public final class VoteRecords {
 
     private final NodeContext node;
     private final RecordFormat records;
-    private final Function<List<RingMember>, int[]> order;
+    private final ReadTargets targets;
     private final Set<String> withLargeValues = new HashSet<>();
 
-    /** @param order gives the indices of the reachable owners, best first */
-    public VoteRecords(NodeContext node, RecordFormat records, Function<List<RingMember>, int[]> order) {
-        this.order = order;
+    public VoteRecords(NodeContext node, RecordFormat records, ReadTargets targets) {
+        this.targets = targets;
         this.node = node;
         this.records = records;
     }
@@ -47,8 +44,8 @@ public final class VoteRecords {
         return records;
     }
 
-    byte[] encode(AcceptorState state) {
-        return records.encode(state);
+    ReadTargets targets() {
+        return targets;
     }
 
     void note(String keyspace, byte[] record) {
@@ -62,10 +59,7 @@ public final class VoteRecords {
         if (!withLargeValues.contains(keyspace) || node.ring().featureLevel() < FeatureLevel.FOURTH) {
             return Optional.empty();
         }
-        return Arrays.stream(order.apply(placement.readers()))
-                .mapToObj(placement.readers()::get)
-                .filter(node::isResponsive)
-                .findFirst();
+        return targets.best(placement);
     }
 
     /** What an owner other than the source sends of a record. */

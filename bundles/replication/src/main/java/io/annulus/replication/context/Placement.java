@@ -192,4 +192,9 @@ public record Placement(Replicas replicas, boolean isNarrowed) {
                 && one.writes() == other.writes()
                 && one.list().owners().equals(other.list().owners());
     }
+
+    /** Whether a member owns the key both before and after its move. */
+    public boolean staysWith(RingMember owner) {
+        return replicas().write().stream().allMatch(set -> set.isOwner(owner.node()));
+    }
 }

@@ -85,6 +85,12 @@ public final class ReplicaTimes {
         return replica.silent ? Math.max(replica.meanNanos, nowNanos - replica.silentSinceNanos) : replica.meanNanos;
     }
 
+    /** The average without the present silence; 0 while nothing is known. */
+    public long meanNanos(NodeId node) {
+        Replica replica = replicas.get(node);
+        return replica == null ? 0 : replica.meanNanos;
+    }
+
     /** For how long nothing was asked of a replica, in nanoseconds; the time begins to run at the first call. */
     public long idleNanos(NodeId node, long nowNanos) {
         Replica replica = replicas.get(node);

@@ -124,6 +124,9 @@ final class ReadAttempt {
     void start(boolean digests) {
         startNanos = node.now();
         order = plan.order(owners, command.token());
+        if (command.atomic() && placement.replicas().write().size() > 1) {
+            order = plan.stayingFirst(placement, order);
+        }
         quorum.askOnly(order);
         if (quorum.verdict() == Verdict.IMPOSSIBLE) {
             fail();

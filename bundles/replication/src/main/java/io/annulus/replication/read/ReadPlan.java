@@ -5,10 +5,13 @@ import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.Token;
 import io.annulus.replication.context.Maintenance;
 import io.annulus.replication.context.NodeContext;
+import io.annulus.replication.context.Placement;
 import io.annulus.replication.load.HotKeys;
 import io.annulus.replication.load.ReplicaTimes;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 
 /**
  * Orders the owners of a key for a read: this node, the other fast owners, slow owners, owners with a slow disk, owners that are catching up,
@@ -39,6 +42,18 @@ record ReadPlan(
     /** The order for a read of one key. */
     int[] order(List<RingMember> owners, Token token) {
         return order(owners, hotKeys.isHot(token) ? node.runtime().random().nextInt(owners.size()) : 0);
+    }
+
+    /** For an atomic read of a moving key. An owner that leaves counts for one set only, so the read would have to write back. */
+    int[] stayingFirst(Placement placement, int[] order) {
+        IntPredicate isPreferred = index -> {
+            RingMember owner = placement.readers().get(index);
+            return placement.staysWith(owner) && node.isResponsive(owner) && !isLastResort(owner);
+        };
+        return IntStream.concat(
+                        Arrays.stream(order).filter(isPreferred),
+                        Arrays.stream(order).filter(isPreferred.negate()))
+                .toArray();
     }
 
     boolean isSlow(RingMember owner, List<RingMember> owners) {

@@ -116,6 +116,15 @@ public final class Reads {
         return plan.order(owners);
     }
 
+    /** Whether an owner is catching up or has a slow disk. */
+    public boolean isLastResort(RingMember owner) {
+        return plan.isLastResort(owner);
+    }
+
+    public ReplicaTimes times() {
+        return times;
+    }
+
     /** Whether a reachable member has returned and may still lose requests. Asking has it probed. */
     public boolean isStarting(RingMember member) {
         return starting.isStarting(member);

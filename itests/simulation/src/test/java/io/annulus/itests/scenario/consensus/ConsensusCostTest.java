@@ -35,7 +35,7 @@ class ConsensusCostTest {
 
         countRepliesTo(1);
         lockAndUnlock("other");
-        assertEquals(5 * 3, replies);
+        assertEquals(4 * 3 + 2, replies);
     }
 
     @Test
@@ -46,7 +46,7 @@ class ConsensusCostTest {
         assertEquals(LARGE, ring.get(owners.get(0), "key"));
         put("small");
 
-        assertEquals(3 * 3, replies);
+        assertEquals(2 + 2 * 3, replies);
         assertTrue(bytesFromOthers < 1_000, bytesFromOthers + " bytes");
     }
 
@@ -89,6 +89,18 @@ class ConsensusCostTest {
             assertEquals(LARGE, ring.get(other, "key"));
             cut.cancel();
         }
+    }
+
+    @Test
+    void frequentReadsAskOnlyAMajority() {
+        put("small");
+        countRepliesTo(owners.get(0));
+
+        for (int i = 0; i < 100; i++) {
+            assertEquals("small", ring.get(owners.get(0), "key"));
+        }
+
+        assertEquals(2 * 100, replies, 30);
     }
 
     private void put(String value) {

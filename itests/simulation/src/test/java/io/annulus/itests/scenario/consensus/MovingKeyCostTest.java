@@ -1,0 +1,60 @@
+package io.annulus.itests.scenario.consensus;
+
+import static io.annulus.rig.sim.TestData.key;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.annulus.api.ReadOptions;
+import io.annulus.api.message.Verb;
+import io.annulus.rig.sim.RingSetup;
+import io.annulus.rig.sim.SimulatedRing;
+import io.annulus.spi.consensus.BallotRequest;
+import org.junit.jupiter.api.Test;
+
+/** Reads must stay reads while a new owner lacks their keys, or a join would multiply the load. */
+class MovingKeyCostTest {
+    private static final int KEYS = 100;
+    private static final byte[] VALUE = {1};
+
+    private int writes;
+
+    @Test
+    void linearizableReadsWriteNothing() {
+        readDuringJoin(LinearizableRings.linearizable(4));
+
+        assertEquals(0, writes);
+    }
+
+    @Test
+    void atomicReadsWriteNothingBack() {
+        readDuringJoin(SimulatedRing.of(4));
+
+        assertEquals(0, writes);
+    }
+
+    private void readDuringJoin(RingSetup setup) {
+        SimulatedRing ring = LinearizableRings.formed(setup);
+        ring.each(KEYS, i -> ring.keyspace(1).put(key(i), VALUE));
+        ring.addSpares(1);
+        ring.drop(Verb.COPY_REQUEST);
+        ring.commit(ring.joining(5));
+        ring.seconds(3);
+        ring.world.network().deliverOnly((from, message) -> {
+            if (message.verb() == Verb.WRITE_REQUEST
+                    || message instanceof BallotRequest request && request.record().length > 0) {
+                writes++;
+            }
+            return message.verb() != Verb.COPY_REQUEST;
+        });
+
+        for (int i = 0; i < KEYS; i++) {
+            assertArrayEquals(
+                    VALUE,
+                    ring.await(ring.keyspace(1 + i % 5).get(key(i), ReadOptions.atomic()))
+                            .value()
+                            .orElseThrow());
+        }
+        assertTrue(ring.ring(1).movement().isPresent());
+    }
+}
