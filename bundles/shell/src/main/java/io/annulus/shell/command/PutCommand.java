@@ -28,7 +28,7 @@ public final class PutCommand extends WriteAction {
 
     @Option(
             name = "--ttl",
-            description = "Time to live, such as 30s, 5m, 12h or 7d. By default the value never expires.",
+            description = "Time to live, such as 30s, 5m, 12h or 7d. Defaults to the keyspace's TTL, if any.",
             valueToShowInHelp = "")
     String ttl;
 

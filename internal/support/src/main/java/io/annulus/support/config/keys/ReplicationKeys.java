@@ -46,7 +46,7 @@ public final class ReplicationKeys {
             "max.hint.bytes",
             Types.longs(Unit.BYTES, 0, 1L << 50),
             "34359738368",
-            "Maximum size of all hints stored for owners that are down. At the limit, writes that need this node as a stand-in fail.");
+            "Maximum size of all hints stored for owners that are down. At the limit, this node is no stand-in, and a write tries up to 8 further nodes.");
 
     public static final Setting<Long> MAX_OPTIONAL_HINT_BYTES = FILE.declare(
             "max.optional.hint.bytes",

@@ -1,16 +1,17 @@
 package io.annulus.itests.karaf.reference;
 
 import static io.annulus.itests.karaf.reference.Markdown.code;
-import static io.annulus.itests.karaf.reference.Markdown.firstSentence;
-import static io.annulus.itests.karaf.reference.Markdown.link;
 import static io.annulus.itests.karaf.reference.Markdown.sentence;
 
 import java.io.IOException;
 import java.io.StringReader;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 import org.apache.karaf.shell.api.action.Command;
 
@@ -25,6 +26,8 @@ final class CommandPage {
             Run these commands in Karaf's console, or from a shell with `bin/client "kv:status"` or `./annulus exec 1 "kv:status"`. Put options before
             arguments. Every command accepts `--help`, which prints the descriptions on this page.
 
+            %s
+
             ## Exit codes
 
             `bin/client`, `ssh` and `./annulus exec` exit with the code of the command.
@@ -32,35 +35,29 @@ final class CommandPage {
             | code | meaning |
             |---|---|
             | 0 | The command succeeded. |
-            | 1 | The command failed, or `kv:doctor` found an error. |
-            | 2 | `kv:get` found that the key is absent or deleted, the condition of a write was not met, or `kv:status --check` found a problem. |
+            | 1 | The command failed, its outcome is unknown, or `kv:doctor` found an error. |
+            | 2 | `kv:get` found no value, the condition of a write was not met, or `kv:status --check`, `kv:drain --check` or `kv:backup status` found a problem. |
 
             ## Durations and sizes
 
-            Options accept the same units as the [configuration files](configuration.md), in any letter case: durations such as `500ms`, `30s`, `5m`, `12h`
-            and `7d`, and sizes such as `64MB` and `"64 MiB"`. Size units are powers of 1024. A number without a unit is in milliseconds or bytes, except
-            for `kv:top --seconds`.
+            Options accept the same units as the [configuration files](configuration.md#syntax), such as `30s` and `64MB`. A number without a unit is in
+            milliseconds or bytes, except for `--seconds`.
 
             ## Output
 
             For scripts, use `--json`, which prints one line. A key or value that is not UTF-8 is printed in Base64, with the field `encoding` beside it.
-            These commands have no `--json`: %s.
 
-            On a terminal, control characters in keys, values and names are printed as escapes such as `\\n` and `\\u001b`. This includes line breaks and
-            bidirectional text controls. Backslashes are not escaped, so use `--hex` or `--json` to see the exact content. Error messages are always escaped.
+            On a terminal, control characters in keys, values and names are printed as escapes such as `\\n`. Use `--hex` or `--json` to see the exact content.
+            Output that is redirected or captured is not escaped. Neither is that of `bin/client COMMAND` and `ssh HOST COMMAND`, unless the command starts
+            with `TERM = dumb;`.
 
-            | how the command is run | control characters |
-            |---|---|
-            | interactive console, `ssh -t HOST COMMAND`, or `./annulus exec` on a terminal | escaped |
-            | there, through pipes such as `kv:keys \\| grep red` | escaped before the first pipe |
-            | redirected with `>`, also at the end of a pipeline, or captured with `(COMMAND)` | unchanged |
-            | `bin/client COMMAND` or `ssh HOST COMMAND` | unchanged, because these clients do not report whether their output is a terminal |
+            ## Roles
 
-            To have them escaped in the last case, set the session variable `TERM`: `bin/client "TERM = dumb; kv:get KEY"`.
+            A command needs the [role](security.md#console) `admin`, unless its section names others.
 
-            ## Commands and roles
+            ## Shared options
 
-            A Karaf user sees and can run a command only with one of its roles. The roles are set in `etc/org.apache.karaf.command.acl.kv.cfg`.
+            These mean the same in every command that lists them as shared.
 
             """;
 
@@ -82,43 +79,57 @@ final class CommandPage {
     }
 
     String text() {
-        StringBuilder page = new StringBuilder(HEAD.replace("%s", withoutJson()))
-                .append("| command | description | roles |\n|---|---|---|\n");
-        commands.forEach((name, type) -> {
-            Command command = type.getAnnotation(Command.class);
-            page.append("| ").append(link(name)).append(" | ").append(firstSentence(command.description()));
-            page.append(" | ").append(roles(command)).append(" |\n");
-        });
-        commands.forEach((name, type) -> page.append(section(name, type)));
+        List<Parameter> shared = sharedOptions();
+        String index = commands.keySet().stream().map(Markdown::link).collect(Collectors.joining(",\n"));
+        StringBuilder page = new StringBuilder(HEAD.replace("%s", index)).append(list(shared));
+        commands.forEach((name, type) -> page.append(section(name, type, shared)));
         return page.toString();
     }
 
-    private String withoutJson() {
-        return commands.entrySet().stream()
-                .filter(command -> Parameter.of(command.getValue()).stream()
-                        .noneMatch(parameter -> parameter.names().contains("--json")))
-                .map(command -> code(command.getKey()))
-                .collect(Collectors.joining(", "));
+    /** For each option name, the meaning that most commands give it, if several do. */
+    private List<Parameter> sharedOptions() {
+        List<Parameter> options = commands.values().stream()
+                .flatMap(type -> Parameter.of(type).stream())
+                .filter(Parameter::isOption)
+                .toList();
+        Comparator<Parameter> byUses = Comparator.comparingInt(option -> Collections.frequency(options, option));
+        Map<String, Parameter> shared = new TreeMap<>();
+        options.stream()
+                .filter(option -> Collections.frequency(options, option) > 1)
+                .forEach(option -> shared.merge(option.longName(), option, BinaryOperator.maxBy(byUses)));
+        return List.copyOf(shared.values());
     }
 
-    private static String section(String name, Class<?> type) {
+    private String section(String name, Class<?> type, List<Parameter> shared) {
+        Command command = type.getAnnotation(Command.class);
         List<Parameter> parameters = Parameter.of(type);
-        StringBuilder section = new StringBuilder("\n## ").append(name).append("\n\n");
-        section.append(sentence(type.getAnnotation(Command.class).description()))
-                .append("\n\n    ");
-        section.append(name).append(parameters.stream().anyMatch(Parameter::isOption) ? " [options]" : "");
-        parameters.forEach(parameter -> section.append(parameter.usage()));
-        section.append("\n");
-        if (!parameters.isEmpty()) {
-            section.append("\n| argument or option | description |\n|---|---|\n");
+        StringBuilder section = new StringBuilder("\n## " + name + "\n\n");
+        String usage = parameters.stream().map(Parameter::usage).collect(Collectors.joining());
+        if (!usage.isEmpty()) {
+            String options = parameters.stream().anyMatch(Parameter::isOption) ? " [options]" : "";
+            section.append("    " + name + options + usage + "\n\n");
         }
-        for (Parameter parameter : parameters) {
-            section.append("| ").append(code(parameter.names())).append(" | ");
-            section.append(sentence(parameter.description()));
-            section.append(parameter.standard().isEmpty() ? "" : " Default: " + code(parameter.standard()) + ".");
-            section.append(" |\n");
-        }
+        section.append(sentence(command.description()));
+        section.append(roles(command).equals("admin") ? "\n" : " Roles: " + roles(command) + ".\n");
+        String own = list(parameters.stream()
+                .filter(parameter -> !shared.contains(parameter))
+                .toList());
+        String others = parameters.stream()
+                .filter(shared::contains)
+                .map(option -> code(option.longName()))
+                .collect(Collectors.joining(", "));
+        section.append(own.isEmpty() ? "" : "\n" + own);
+        section.append(others.isEmpty() ? "" : "\n[Shared](#shared-options): " + others + "\n");
         return section.toString();
+    }
+
+    private static String list(List<Parameter> parameters) {
+        StringBuilder list = new StringBuilder();
+        for (Parameter parameter : parameters) {
+            list.append("- " + code(parameter.names()) + ": " + sentence(parameter.description()));
+            list.append(parameter.standard().isEmpty() ? "\n" : " Default: " + code(parameter.standard()) + ".\n");
+        }
+        return list.toString();
     }
 
     /** What the file of roles says of a command, whatever its arguments; nothing for a command that it leaves to everybody. */

@@ -38,25 +38,12 @@ final class ConfigurationPage {
             | Lists | Separated by commas, semicolons or spaces. To continue on the next line, end the line with a backslash. |
             | Variables | `${karaf.base}`, `${env:NAME}`, or with a default, `${env:NAME:-value}`. |
 
-            Command options accept the same numbers, sizes and durations.
-
             ## Environment variables
 
             In Karaf, a variable overrides a key, whether the file has that key, lacks it, is empty or is missing. Its name is that of the file and the key,
             in capitals and with underscores: `ANNULUS_NODE_HOST`, `ANNULUS_KEYSPACE_ORDERS_TIMEOUT_MILLIS`. A system property such as `annulus.node.host`
             works too, and ranks below the variable. `kv:set NAME` shows the values in effect, and refuses to change one that a variable sets. A variable
             creates no keyspace or client limit; those need a file, which may be empty.
-
-            Earlier releases ignored a variable whose key was not in the file. If such a variable would take an existing node away from its data, the node
-            or keyspace does not start, and the log and `kv:doctor` give the value in use. Unset the variable, give it that value, or adopt it:
-
-            | Key | Refused if | To adopt the variable |
-            |---|---|---|
-            | `data.directory` | The default directory holds a node. | Move the data, or add the key to the file. |
-            | `name` of the node | The directory belongs to another name. | Use an empty directory. |
-            | `cluster.name` | The node has run with the default name. | Add the key to the file on every node. |
-            | `key.file` | The node has run with a different key in `etc/annulus.key`. | Copy the key, or add `key.file` to the file. |
-            | `name` of a keyspace | The keyspace in the file's name exists, and the new one does not. | Add the key to the file. |
 
             ## Mistakes
 
@@ -65,9 +52,6 @@ final class ConfigurationPage {
             - An **invalid value** stops the part of the node that the file configures, until the file is corrected.
             - An **unknown key, an unreadable line, an unset variable, a stray quotation mark or a key with two values** is a warning for an existing node or keyspace, which keeps the name, rack,
               cluster name, mode and quorums that it has. A new node does not create or join a cluster from such a file, and no keyspace is created from one.
-            - The first release took quotes and comments as part of a value, read UTF-8 as ISO-8859-1, ignored a key in another letter case or after a
-              byte order mark, and used R = W = 2 for any N. A node or keyspace that it created **keeps the values it has** for those same settings, its data
-              directory and its key file. `kv:doctor` warns until the file states the value in use. Fix the file before you copy it to a new or replacement node.
 
             Just after Karaf has applied a file, it writes the file back, and can overwrite a second edit made in that moment. A script that edits a file
             twice should wait a second in between, or set `felix.fileinstall.enableConfigSave = false`, which also keeps `kv:set --keep` from saving.

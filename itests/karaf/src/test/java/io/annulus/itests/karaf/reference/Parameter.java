@@ -38,6 +38,11 @@ record Parameter(boolean isOption, int index, String names, String usage, String
         return parameters;
     }
 
+    /** The first name that is not a single letter, such as {@code --json}. */
+    String longName() {
+        return names.replaceFirst("^-\\w, ", "").split(",")[0];
+    }
+
     private static Parameter argument(Field field, Object action) {
         Argument argument = field.getAnnotation(Argument.class);
         String name = argument.name().equals(Argument.DEFAULT) ? field.getName() : argument.name();
