@@ -1045,7 +1045,7 @@
       </build>
     </profile>
     <profile>
-      <!-- Alerts and dashboard against a real Prometheus; see docs/monitoring.md. -->
+      <!-- Alerts and dashboard against a real Prometheus; see docs/contributing.md. -->
       <id>prometheus</id>
       <modules>
         <module>itests/monitoring</module>
