@@ -37,8 +37,7 @@ public abstract class NodeAction implements Action {
         BundleContext context = contexts.get(0);
         CommandGuard.check(context, this);
         try (ServiceNode node = new ServiceNode(context, session)) {
-            int exitCode =
-                    runOn(node, new SessionConsole(session).isTerminal() ? new TerminalStream(System.out) : System.out);
+            int exitCode = runOn(node, new SessionConsole(session).output());
             return exitCode == 0 ? null : exitCode;
         }
     }

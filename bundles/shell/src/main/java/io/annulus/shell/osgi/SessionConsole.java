@@ -1,6 +1,9 @@
 package io.annulus.shell.osgi;
 
 import io.annulus.shell.Console;
+import io.annulus.shell.TerminalStream;
+import java.io.PrintStream;
+import java.nio.charset.Charset;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
@@ -25,11 +28,33 @@ final class SessionConsole implements Console {
         this.session = session;
     }
 
+    /** The command's output. It is not flushed in a pipeline, where another thread writes to JLine's buffer, which is not thread-safe. */
+    PrintStream output() throws InterruptedException {
+        PrintStream out = isRedirected() || isInPipeline() ? System.out : unbuffered();
+        return isTerminal() ? new TerminalStream(out) : out;
+    }
+
+    /** Gogo connects {@code System.out} to the session's buffered stream through an NIO channel, which passes on no flush. */
+    private PrintStream unbuffered() {
+        return new PrintStream(System.out, true, Charset.defaultCharset()) {
+            @Override
+            public void write(byte[] bytes, int offset, int length) {
+                super.write(bytes, offset, length);
+                session.getConsole().flush();
+            }
+        };
+    }
+
+    private static boolean isInPipeline() {
+        return Stream.iterate(Job.Utils.current(), Objects::nonNull, Job::parent)
+                .anyMatch(job -> job.processes().size() > 1);
+    }
+
     /**
      * Whether the output ends on a terminal, directly or through pipes. A session for a single SSH command has no {@link Terminal}, but it has the variable
      * {@code TERM} if the client requested a pseudo-terminal.
      */
-    boolean isTerminal() throws InterruptedException {
+    private boolean isTerminal() throws InterruptedException {
         Process process = Process.Utils.current();
         if (process == null || session.getTerminal() == null && session.get("TERM") == null) {
             return false;

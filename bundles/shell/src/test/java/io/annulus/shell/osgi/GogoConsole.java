@@ -4,9 +4,10 @@ import static io.annulus.simulator.fake.Proxies.proxy;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.annulus.shell.Node;
+import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
-import java.io.PrintStream;
+import java.io.OutputStream;
 import java.lang.reflect.Field;
 import java.util.List;
 import java.util.Optional;
@@ -49,7 +50,13 @@ public final class GogoConsole {
     /** Returns the console output of a script, in which {@code command} runs the action and {@code cat} copies its input. */
     public String run(NodeAction action, String script) throws Exception {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        PrintStream out = new PrintStream(bytes, true, UTF_8);
+        run(action, script, bytes);
+        return bytes.toString(UTF_8);
+    }
+
+    /** Output reaches the screen through a buffer, as in JLine's terminal and in an SSH channel. */
+    void run(NodeAction action, String script, OutputStream screen) throws Exception {
+        OutputStream out = new BufferedOutputStream(screen);
         ThreadIOImpl io = new ThreadIOImpl();
         CommandProcessorImpl gogo = new CommandProcessorImpl(io);
         io.start();
@@ -63,12 +70,13 @@ public final class GogoConsole {
             gogo.stop();
             io.stop();
         }
-        return bytes.toString(UTF_8);
+        out.flush();
     }
 
     private Session karafSession(CommandSession session) {
         return proxy(Session.class, (self, method, arguments) -> switch (method.getName()) {
             case "getTerminal" -> terminal.orElse(null);
+            case "getConsole" -> session.getConsole();
             case "get" -> session.get((String) arguments[0]);
             default -> throw new UnsupportedOperationException(method.getName());
         });
