@@ -4,6 +4,8 @@ import io.annulus.demo.Demo;
 import io.annulus.demo.DemoException;
 import io.annulus.support.access.User;
 import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.Charset;
 import java.util.List;
 import org.apache.felix.service.command.Process;
 import org.apache.karaf.features.FeaturesService;
@@ -64,7 +66,7 @@ public final class DemoCommand implements Action {
     public Object execute() throws Exception {
         User.refuseViewer("kv:demo");
         KarafInstances nodes = new KarafInstances(instances, features, isTerminal());
-        Demo demo = new Demo(nodes, System.out);
+        Demo demo = new Demo(nodes, output());
         switch (what) {
             case "kill" -> demo.kill(number(node));
             case "start" -> demo.restart(number(node));
@@ -78,6 +80,20 @@ public final class DemoCommand implements Action {
             default -> demo.start(number(what));
         }
         return null;
+    }
+
+    /** Gogo passes no flush on to the local console, which would show the progress only at the end. */
+    private PrintStream output() {
+        if (!isTerminal()) {
+            return System.out;
+        }
+        return new PrintStream(System.out, true, Charset.defaultCharset()) {
+            @Override
+            public void write(byte[] bytes, int offset, int length) {
+                super.write(bytes, offset, length);
+                session.getConsole().flush();
+            }
+        };
     }
 
     /** A session for a single SSH command has the variable {@code TERM} if the client requested a pseudo-terminal. */
