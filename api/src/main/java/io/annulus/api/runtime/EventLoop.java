@@ -53,4 +53,9 @@ public interface EventLoop {
     default Budget background() {
         return new Budget(() -> 0);
     }
+
+    /** As {@link #execute}, for the next short slice of a background job. Clients' requests run between any two such slices. */
+    default void executeInBackground(Runnable slice) {
+        execute(slice);
+    }
 }

@@ -46,7 +46,9 @@ public record Sums(LocalRing local, Pacer reads) {
         Consumer<MerkleLeaves.PartSums> next = parts -> {
             reads.charge(parts.bytesRead() - advanceBytes);
             if (parts.sums().isEmpty()) {
-                local.loop().execute(() -> reads.await(() -> read(keyspace, prefix, STEP_BYTES, receiver, failed)));
+                local.loop()
+                        .executeInBackground(
+                                () -> reads.await(() -> read(keyspace, prefix, STEP_BYTES, receiver, failed)));
             } else {
                 receiver.accept(parts.sums());
             }

@@ -75,7 +75,7 @@ final class OldValues {
                 Completion.of(
                         owners -> {
                             judge(entry, owners);
-                            local.loop().execute(() -> readNext(left, ended));
+                            local.loop().executeInBackground(() -> readNext(left, ended));
                         },
                         cause -> {
                             failure = Optional.of(cause);

@@ -72,7 +72,7 @@ final class Credit {
     private void next() {
         if (!isWaiting && inFlight + 1 <= window && !(backlog.isEmpty() && sync.isEmpty())) {
             isWaiting = true;
-            peers.loop().execute(() -> pacer.await(this::begin));
+            peers.loop().executeInBackground(() -> pacer.await(this::begin));
         }
     }
 

@@ -27,7 +27,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The node's event loop on a thread of its own, {@code kv-loop}. Each turn takes a bounded batch of each source: completions,
+ * The node's event loop on a thread of its own, {@code kv-loop}. Each turn takes a bounded batch of each source: background slices, completions,
  * tasks of outside callers, timers, and every pollable once; so none starves another. Without work it sleeps until a
  * task, a timer or a datagram is due; see {@link LoopSleep}.
  *
@@ -60,6 +60,9 @@ public final class NodeLoop implements EventLoop, AutoCloseable {
     private final LoopMonitor monitor = new LoopMonitor(thread);
     private final Queue<Runnable> completions = new MpscUnboundedArrayQueue<>(COMPLETIONS_CHUNK);
     private final MpscArrayQueue<Runnable> outside;
+    /** Bounded by the steps that the jobs run at a time. */
+    private final Queue<Runnable> slices = new ArrayDeque<>();
+
     private final LongAdder refused = new LongAdder();
     private final TimerWheel timers;
     private final Budget background;
@@ -118,6 +121,15 @@ public final class NodeLoop implements EventLoop, AutoCloseable {
         if (!stopped) {
             completions.add(task);
             wake();
+        }
+    }
+
+    @Override
+    public void executeInBackground(Runnable slice) {
+        if (onLoop()) {
+            slices.add(slice);
+        } else {
+            execute(() -> slices.add(slice));
         }
     }
 
@@ -202,7 +214,7 @@ public final class NodeLoop implements EventLoop, AutoCloseable {
     private void run() {
         try {
             while (!stopped) {
-                if (turn() == 0 && !hasWork()) {
+                if (turn() == 0 && slices.isEmpty() && !hasWork()) {
                     rest();
                 }
             }
@@ -212,6 +224,7 @@ public final class NodeLoop implements EventLoop, AutoCloseable {
             stop(e);
         }
         completions.clear();
+        slices.clear();
         if (failure() == null) {
             runWhatWasTaken();
         }
@@ -229,6 +242,7 @@ public final class NodeLoop implements EventLoop, AutoCloseable {
     /** Returns the work done by the pollables. They run last, so they have seen the effects of this turn's tasks. */
     private int turn() {
         monitor.step();
+        drain(slices, 1);
         drain(completions, BATCH);
         int taken = drain(outside, CALLER_BATCH);
         done += taken;

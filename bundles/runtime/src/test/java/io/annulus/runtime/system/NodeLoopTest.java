@@ -82,6 +82,25 @@ class NodeLoopTest {
     }
 
     @Test
+    void aCallerRunsBetweenAnyTwoBackgroundSlices() throws InterruptedException {
+        StringBuilder order = new StringBuilder();
+        CountDownLatch done = new CountDownLatch(3);
+        Runnable caller = () -> {
+            order.append('c');
+            done.countDown();
+        };
+
+        onLoop(() -> {
+            for (int i = 0; i < 3; i++) {
+                loop.executeInBackground(() -> order.append(loop.tryExecute(caller) ? 'b' : '!'));
+            }
+        });
+        await(done);
+
+        assertEquals("bcbcbc", order.toString());
+    }
+
+    @Test
     void tasksOfOneThreadKeepTheirOrder() throws InterruptedException {
         List<Integer> order = new ArrayList<>();
         List<Integer> expected = new ArrayList<>();

@@ -83,7 +83,7 @@ public final class PageReader {
             end(true);
         } else {
             int next = nextLimit(limit);
-            loop.execute(() -> next(next));
+            loop.executeInBackground(() -> next(next));
         }
     }
 

@@ -81,7 +81,7 @@ public final class RecordReads {
 
     private void goOn() {
         if (hasMore()) {
-            loop.execute(this::readSome);
+            loop.executeInBackground(this::readSome);
         } else {
             ended.onResult(begun);
         }
