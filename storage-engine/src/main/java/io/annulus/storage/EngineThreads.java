@@ -2,6 +2,7 @@ package io.annulus.storage;
 
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.LongConsumer;
 
 /**
  * Where the work that blocks runs. Each but compaction, reads and scans runs its tasks one after the other, in order.
@@ -13,6 +14,7 @@ import java.util.concurrent.RejectedExecutionException;
  * @param reads reads sorted tables
  * @param packing packs large records that wait for the log
  * @param scans reads ranges, so that lookups never queue behind those
+ * @param rest pauses the calling thread for some nanoseconds
  */
 public record EngineThreads(
         Executor log,
@@ -21,11 +23,12 @@ public record EngineThreads(
         Executor system,
         Executor reads,
         Executor packing,
-        Executor scans) {
+        Executor scans,
+        LongConsumer rest) {
 
-    /** Threads whose readers also scan, and compress large records. */
+    /** Threads whose readers also scan, and compress large records. They never rest. */
     public EngineThreads(Executor log, Executor store, Executor compaction, Executor system, Executor reads) {
-        this(log, store, compaction, system, reads, reads, reads);
+        this(log, store, compaction, system, reads, reads, reads, nanos -> {});
     }
 
     /** Runs a task on a thread, or, if that has ended already, here. */

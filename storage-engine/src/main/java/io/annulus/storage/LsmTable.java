@@ -290,9 +290,9 @@ final class LsmTable implements Table, MemoryReads {
     }
 
     /** Replaces the oldest frozen memtable with the SSTable that was written from it; store thread. */
-    void flushed(Memtable memtable, SSTable sstable) {
+    void flushed(Memtable memtable, SSTable sstable, FlushPacing pacing) {
         if (leaves.isPresent()) {
-            leaves.get().flushed(memtable, sstable);
+            leaves.get().flushed(memtable, sstable, pacing);
         }
         change(now -> now.withFlushed(memtable, sstable));
     }

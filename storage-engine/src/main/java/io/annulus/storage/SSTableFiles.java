@@ -123,10 +123,11 @@ final class SSTableFiles {
      * @param advanced takes how many entries more were written
      * @param opened takes what was opened, to be discarded when it does not come to be named
      */
-    List<Optional<SSTable>> write(FlushJob job, LongConsumer advanced, List<SSTable> opened) throws IOException {
+    List<Optional<SSTable>> write(FlushJob job, FlushPacing pacing, LongConsumer advanced, List<SSTable> opened)
+            throws IOException {
         List<Optional<SSTable>> written = new ArrayList<>();
         for (FlushJob.Unit unit : job.units()) {
-            written.add(unit.memtable().isEmpty() ? Optional.empty() : Optional.of(write(unit)));
+            written.add(unit.memtable().isEmpty() ? Optional.empty() : Optional.of(write(unit, pacing)));
             written.get(written.size() - 1).ifPresent(opened::add);
             advanced.accept(unit.memtable().count());
         }
@@ -134,7 +135,7 @@ final class SSTableFiles {
         return written;
     }
 
-    private SSTable write(FlushJob.Unit unit) throws IOException {
+    private SSTable write(FlushJob.Unit unit, FlushPacing pacing) throws IOException {
         LsmTable table = unit.table();
         SSTableSpec spec = new SSTableSpec(
                 takeNumber(),
@@ -146,7 +147,7 @@ final class SSTableFiles {
                 unit.lastSequence());
         String name = SSTableInfo.fileName(spec.number());
         try {
-            return opened(write(unit, spec, name));
+            return opened(write(unit, pacing, spec, name));
         } catch (ScarceException e) {
             delete(spec.number());
             throw e;
@@ -172,7 +173,8 @@ final class SSTableFiles {
         blocks.values().delete(number);
     }
 
-    private SSTableInfo write(FlushJob.Unit unit, SSTableSpec spec, String name) throws IOException {
+    private SSTableInfo write(FlushJob.Unit unit, FlushPacing pacing, SSTableSpec spec, String name)
+            throws IOException {
         LsmTable table = unit.table();
         try (ValueSink values = values(spec, Set.of());
                 OutputFile file = new TrickleSyncedFile(directory.create(name))) {
@@ -187,6 +189,7 @@ final class SSTableFiles {
                 StoredEntry placed = values.placed(entry).ranked(table.join());
                 summary.add(placed);
                 writer.add(placed);
+                pacing.afterEntry();
             }
             SSTableInfo info = writer.finish(summary.summary());
             values.finish();

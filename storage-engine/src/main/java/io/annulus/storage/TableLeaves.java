@@ -124,7 +124,7 @@ final class TableLeaves implements MerkleLeaves {
     }
 
     /** Adds a memtable that the manifest has just taken in, before the table's view shows its SSTable. Store thread. */
-    void flushed(Memtable memtable, SSTable written) {
+    void flushed(Memtable memtable, SSTable written, FlushPacing pacing) {
         if (leaves.isEmpty()) {
             return;
         }
@@ -134,6 +134,7 @@ final class TableLeaves implements MerkleLeaves {
         long maxBytes = FLUSH_BYTES + (long) memtable.count() * FLUSH_BYTES_PER_KEY;
         HashReader hashes = written.hashes();
         memtable.forEachPlace(place -> {
+            pacing.afterEntry();
             long leaf = kept.leafOf(place.token());
             if (!kept.isStale(leaf)) {
                 OptionalLong change = changeAtFlush(hashing, memtable, place, hashes.find(place), maxBytes);

@@ -211,12 +211,16 @@ final class TableStore {
         try {
             // Before a table points there: when that one is discarded, the log needs the values still.
             segments.retainValues(job.segment());
-            return new Prepared(job, files.write(job, advanced, opened), opened);
+            return new Prepared(job, files.write(job, pacingOf(job), advanced, opened), opened);
         } catch (ScarceException e) {
             SSTableFiles.discard(opened, e);
             room.failed(job, e);
             throw e;
         }
+    }
+
+    private FlushPacing pacingOf(FlushJob job) {
+        return new FlushPacing(job, parts, reserve.memory(), () -> closing);
     }
 
     /** Merges runs of a table when they have become too many; store thread. */
@@ -352,7 +356,7 @@ final class TableStore {
         for (int i = 0; i < written.size(); i++) {
             FlushJob.Unit unit = job.units().get(i);
             if (written.get(i).isPresent()) {
-                unit.table().flushed(unit.memtable(), written.get(i).get());
+                unit.table().flushed(unit.memtable(), written.get(i).get(), pacingOf(job));
             }
             long grown = written.get(i).map(it -> it.info().writtenBytes()).orElse(0L);
             unit.table().counts().flushed(unit.memtable().bytes(), grown);

@@ -36,7 +36,8 @@ class PackedAheadWritesTest extends EngineFixture {
                 world::execute,
                 world::execute,
                 packing::add,
-                world::execute);
+                world::execute,
+                nanos -> {});
         Table table = PipelineFixture.open(disk, world, threads, PipelineFixture.config(1 << 20))
                 .openTable(spec);
 

@@ -2,6 +2,7 @@ package io.annulus.spi.loop;
 
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 
 /**
@@ -112,6 +113,9 @@ public final class Budget {
     /** Written on the event loop, read by any thread. */
     private volatile Slowdown slowdown = new Slowdown(0, 0);
 
+    /** Written on the event loop, read by any thread. */
+    private volatile OptionalLong waitedNanos = OptionalLong.empty();
+
     /** @param nanos the monotonic clock */
     public Budget(LongSupplier nanos) {
         this.nanos = nanos;
@@ -133,6 +137,12 @@ public final class Budget {
     /** Whether background work is running beside clients, so that {@link #noteLateDisk} would matter. */
     public boolean isContended() {
         return hasClients && spent > 0;
+    }
+
+    /** Whether clients have waited in the last second, for work that cannot ask the event loop for a turn. Any thread. */
+    public boolean doClientsWait() {
+        OptionalLong last = waitedNanos;
+        return last.isPresent() && nanos.getAsLong() - last.getAsLong() < SECOND;
     }
 
     /** Reads or writes have waited long for the disk. */
@@ -216,6 +226,7 @@ public final class Budget {
         shared.restNanos(now);
         if (waits * RARE > requests || wasDiskLate) {
             shared.rate /= 2;
+            waitedNanos = OptionalLong.of(clientNanos);
         } else {
             shared.rate *= 2 * used > shared.rate ? GROWTH : 1 / GROWTH;
         }

@@ -8,6 +8,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 
 /** The threads of an engine. Their queues are bounded by what the engine admits. */
 final class StorageThreads {
@@ -33,7 +34,7 @@ final class StorageThreads {
     }
 
     EngineThreads engineThreads() {
-        return new EngineThreads(log, store, compaction, system, reads, packing, scans);
+        return new EngineThreads(log, store, compaction, system, reads, packing, scans, LockSupport::parkNanos);
     }
 
     /**
