@@ -15,13 +15,15 @@ final class ConcurrencyLimit {
     private static final int STEP = 32;
 
     private static final double GOOD_PART = 0.1;
+    private static final double RECENT_NANOS = 10e9;
 
     /**
      * @param critical the least limit while operations are close to their timeout
      * @param sample the operations of which the average is taken; after each, the limit rises by {@value #STEP} at most
      * @param tolerance the multiple of the base that is tolerated, before {@code slackNanos} are added
+     * @param headroom delay lowers only a limit that passes this multiple of the recent rate; below it, the load is not its cause
      */
-    record Tuning(int critical, int sample, double tolerance, long slackNanos) {}
+    record Tuning(int critical, int sample, double tolerance, long slackNanos, double headroom) {}
 
     private final Tuning tuning;
     private final int most;
@@ -31,6 +33,8 @@ final class ConcurrencyLimit {
     private double parts;
     private int count;
     private long cutNanos;
+    private long adaptedNanos;
+    private double recentPerNano;
     private int limit;
 
     ConcurrencyLimit(Tuning tuning, int most, long nowNanos) {
@@ -38,6 +42,7 @@ final class ConcurrencyLimit {
         this.most = most;
         this.limit = Math.min(LEAST, most);
         this.cutNanos = nowNanos;
+        this.adaptedNanos = nowNanos;
     }
 
     int get() {
@@ -72,7 +77,12 @@ final class ConcurrencyLimit {
             baseNanos = baseNanos == 0 ? meanNanos : Math.min(meanNanos, 2 * baseNanos);
         }
 
-        double strain = Math.max(meanNanos / (tuning.tolerance * baseNanos + tuning.slackNanos), part / GOOD_PART);
+        recentPerNano =
+                (recentPerNano * RECENT_NANOS + tuning.sample) / (RECENT_NANOS + Math.max(0, nowNanos - adaptedNanos));
+        adaptedNanos = nowNanos;
+        double delay = meanNanos / (tuning.tolerance * baseNanos + tuning.slackNanos);
+        double excess = limit / (1 + tuning.headroom * recentPerNano * meanNanos);
+        double strain = Math.max(Math.min(delay, excess), part / GOOD_PART);
         if (strain > 1) {
             int least = Math.min(part > CRITICAL_PART ? tuning.critical : LEAST, limit);
             limit = (int) Math.max(least, Math.min(limit, underway) * Math.max(0.5, 1 / strain));

@@ -13,7 +13,7 @@ final class Overload {
     private static final long LOOK_NANOS = 25_000_000;
     private static final int SAMPLE = 32;
     private static final ConcurrencyLimit.Tuning TUNING =
-            new ConcurrencyLimit.Tuning(ConcurrencyLimit.LEAST, 256, 1.5, 1_000_000);
+            new ConcurrencyLimit.Tuning(ConcurrencyLimit.LEAST, 256, 1.5, 1_000_000, 0);
 
     /** Rejections in so many looks in a row are more than a burst. */
     private static final int FULL_LOOKS = 2;

@@ -14,7 +14,7 @@ public final class Window {
     private static final int MOST = 1 << 21;
 
     /** Deep enough for large batches in the commit log. */
-    private static final ConcurrencyLimit.Tuning WRITES = new ConcurrencyLimit.Tuning(16, 32, 2, 20_000_000);
+    private static final ConcurrencyLimit.Tuning WRITES = new ConcurrencyLimit.Tuning(16, 32, 2, 20_000_000, 2);
 
     private final IntSupplier limit;
     private final Optional<ConcurrencyLimit> adaptive;
