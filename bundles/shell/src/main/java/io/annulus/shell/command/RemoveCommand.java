@@ -23,7 +23,8 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
         name = "remove",
         description = "Plans the removal of permanently dead members that have no replacement. The"
                 + " remaining members take over their arcs. A removed node that comes back"
-                + " serves clients, but owns nothing and its data is ignored.")
+                + " serves clients, but owns nothing. It hands its data over to the owners,"
+                + " and holds back old values that may have been deleted; see kv:hints.")
 public final class RemoveCommand extends ChangeAction {
 
     @Argument(name = "dead", required = true, multiValued = true, description = "Dead members to remove.")

@@ -18,7 +18,8 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
         scope = "kv",
         name = "replace",
         description = "Plans the replacement of a permanently dead member by another node. A replaced node"
-                + " that comes back serves clients, but owns nothing and its data is ignored.")
+                + " that comes back serves clients, but owns nothing. It hands its data over to the owners,"
+                + " and holds back old values that may have been deleted; see kv:hints.")
 public final class ReplaceCommand extends ChangeAction {
 
     @Argument(index = 0, name = "dead", required = true, description = "Dead member to replace.")
