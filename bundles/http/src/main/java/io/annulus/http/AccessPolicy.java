@@ -20,6 +20,8 @@ public sealed interface AccessPolicy {
         UNAUTHENTICATED,
         /** The user lacks the role. */
         FORBIDDEN,
+        /** Too many logins from the address have failed, so the credentials were not checked. */
+        BLOCKED,
         /** The configuration is invalid, so nobody is admitted. */
         MISCONFIGURED,
     }

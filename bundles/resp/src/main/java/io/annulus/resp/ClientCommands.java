@@ -6,7 +6,7 @@ import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.ReadOptions;
 import io.annulus.api.WriteOptions;
 import io.annulus.spi.resp.Reply;
-import java.net.InetAddress;
+import io.annulus.support.limit.FailedLogins;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,7 +17,6 @@ final class ClientCommands {
     static final String REDIS_VERSION = "7.0.0";
 
     private static final int MOST_FAILED_LOGINS = 3;
-    private static final int MOST_FAILED_LOGINS_OF_ADDRESS = 10;
     private static final int DATABASES_OF_REDIS = 16;
     private static final int MOST_NAME_BYTES = 256;
 
@@ -47,11 +46,11 @@ final class ClientCommands {
     }
 
     private static void logIn(ClientState client, byte[] name, byte[] password) {
-        RecentCounts<InetAddress> failures = client.server.statistics().failedAddresses;
-        if (failures.of(client.remote) >= MOST_FAILED_LOGINS_OF_ADDRESS) {
+        String address = client.remote.getHostAddress();
+        FailedLogins failures = client.server.statistics().failedAddresses;
+        if (failures.blocks(address)) {
             client.isEnding = true;
-            throw new Refusal("NOAUTH Too many logins from " + client.remote.getHostAddress()
-                    + " have failed. Retry in a minute.");
+            throw new Refusal("NOAUTH " + FailedLogins.refusal(address));
         }
         Optional<Users.User> user = client.server
                 .config()
@@ -61,7 +60,7 @@ final class ClientCommands {
                 .authenticate(name, password);
         if (user.isEmpty()) {
             client.server.statistics().failedLogins.incrementAndGet();
-            failures.add(client.remote);
+            failures.add(address);
             client.isEnding |= ++client.failedLogins >= MOST_FAILED_LOGINS;
             throw new Refusal("WRONGPASS invalid username-password pair or user is disabled.");
         }

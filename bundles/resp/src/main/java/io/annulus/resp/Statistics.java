@@ -1,6 +1,7 @@
 package io.annulus.resp;
 
-import java.net.InetAddress;
+import io.annulus.support.limit.FailedLogins;
+import io.annulus.support.limit.RecentCounts;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
@@ -23,7 +24,7 @@ final class Statistics {
     final AtomicLong hits = new AtomicLong();
     final AtomicLong misses = new AtomicLong();
     final RecentCounts<String> refusedCommands = new RecentCounts<>(64, Duration.ofDays(1), System::nanoTime);
-    final RecentCounts<InetAddress> failedAddresses = new RecentCounts<>(4096, Duration.ofMinutes(1), System::nanoTime);
+    final FailedLogins failedAddresses = new FailedLogins(System::nanoTime);
 
     void count(Cell.Lookups lookups) {
         hits.addAndGet(lookups.hits());

@@ -42,6 +42,11 @@ public final class RoutesServlet extends HttpServlet {
     private record ServletExchange(HttpServletRequest request, HttpServletResponse response) implements Exchange {
 
         @Override
+        public String address() {
+            return request.getRemoteAddr();
+        }
+
+        @Override
         public String method() {
             return request.getMethod();
         }

@@ -9,6 +9,9 @@ public interface Exchange {
     /** The length of a body that is streamed. */
     int UNKNOWN_LENGTH = -1;
 
+    /** The IP address of the client, or of its proxy. */
+    String address();
+
     String method();
 
     /** The path as sent, without the query. */

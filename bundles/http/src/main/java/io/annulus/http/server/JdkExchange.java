@@ -36,6 +36,11 @@ record JdkExchange(HttpExchange exchange, Workers workers) implements Exchange {
     }
 
     @Override
+    public String address() {
+        return exchange.getRemoteAddress().getAddress().getHostAddress();
+    }
+
+    @Override
     public String method() {
         return exchange.getRequestMethod();
     }

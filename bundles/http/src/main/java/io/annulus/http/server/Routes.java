@@ -4,8 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.annulus.api.watch.NodeWatch.Question;
 import io.annulus.http.AccessPolicy;
+import io.annulus.http.LoginLimit;
 import io.annulus.http.Page;
 import io.annulus.http.StreamAccess;
+import io.annulus.support.limit.FailedLogins;
 import io.annulus.watch.metrics.Metrics;
 import java.io.IOException;
 import java.util.List;
@@ -36,6 +38,8 @@ public final class Routes {
     private static final Map<String, String> ALLOW = Map.of("Allow", "GET, HEAD, OPTIONS");
     private static final Map<String, String> CHALLENGE =
             Map.of("WWW-Authenticate", "Basic realm=\"Annulus\", charset=\"UTF-8\"");
+    private static final Map<String, String> RETRY =
+            Map.of("Retry-After", Long.toString(FailedLogins.PAUSE.toSeconds()));
     private static final Map<String, String> PAGE_HEADERS = Map.of(
             "Cache-Control", "no-cache", "Content-Security-Policy", Page.POLICY, "X-Content-Type-Options", "nosniff");
     private static final Reply NOT_FOUND = text(404, NO_STORE, "Not found. The status page is at " + ROOT + "/.");
@@ -48,6 +52,7 @@ public final class Routes {
     private final Content content;
     private final Supplier<AccessPolicy> policies;
     private final AccessPolicy.Users users;
+    private final LoginLimit logins;
     private final Semaphore viewers = new Semaphore(MAX_VIEWERS);
     private final Semaphore guardedRequests = new Semaphore(MAX_GUARDED_REQUESTS);
 
@@ -55,20 +60,21 @@ public final class Routes {
         this.content = content;
         this.policies = policies;
         this.users = users;
+        logins = new LoginLimit(users, System::nanoTime);
     }
 
     /** Blocks until the response is written, which takes minutes for an event stream. */
     public void serve(Exchange exchange) throws IOException {
         Reply reply =
                 switch (exchange.method()) {
-                    case "GET", "HEAD" -> get(exchange.path(), exchange.authorization());
+                    case "GET", "HEAD" -> get(exchange.path(), exchange.address(), exchange.authorization());
                     case "OPTIONS" -> text(200, ALLOW, "The routes are read-only.");
                     default -> text(405, ALLOW, "The routes are read-only. Use GET.");
                 };
         reply.send(exchange);
     }
 
-    private Reply get(String path, String authorization) {
+    private Reply get(String path, String address, String authorization) {
         if (!(path + "/").startsWith(ROOT + "/")) {
             return NOT_FOUND;
         }
@@ -80,10 +86,11 @@ public final class Routes {
         }
         try {
             AccessPolicy policy = policies.get();
-            return switch (policy.decide(authorization, users)) {
+            return switch (logins.decide(policy, address, authorization)) {
                 case ALLOWED -> admitted(path, new StreamAccess(policy, policies, authorization, users));
                 case UNAUTHENTICATED -> text(401, CHALLENGE, "A valid user name and password are required.");
                 case FORBIDDEN -> text(403, NO_STORE, "This user lacks the role set in annulus.http.cfg.");
+                case BLOCKED -> text(429, RETRY, FailedLogins.refusal(address));
                 case MISCONFIGURED -> text(503, NO_STORE, "annulus.http.cfg is invalid. See the node's log.");
             };
         } finally {

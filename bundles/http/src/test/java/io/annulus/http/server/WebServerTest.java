@@ -105,6 +105,19 @@ class WebServerTest {
     }
 
     @Test
+    void failedLoginsBlockNewLoginsButNeitherScrapesNorProbes() throws IOException {
+        content.policy = new AccessPolicy.RoleRequired("karaf", "viewer");
+        assertResponse(200, "annulus_serving", ask("GET /annulus/metrics", login("viewer:secret")));
+        for (int i = 0; i < 10; i++) {
+            assertResponse(401, "Basic realm", ask("GET /annulus/", login("viewer:wrong")));
+        }
+        assertResponse(429, "logins from 127.0.0.1 have failed", ask("GET /annulus/", login("viewer:wrong")));
+        assertResponse(429, "Retry-after: 60", ask("GET /annulus/", login("admin:secret")));
+        assertResponse(200, "annulus_serving", ask("GET /annulus/metrics", login("viewer:secret")));
+        assertResponse(200, "yes\n", ask("GET /annulus/health/live", login("viewer:wrong")));
+    }
+
+    @Test
     void aFailingRouteAnswers500() throws IOException {
         content.metrics = () -> {
             throw new IllegalStateException("The storage is closed.");

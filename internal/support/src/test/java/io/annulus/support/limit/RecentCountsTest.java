@@ -1,4 +1,4 @@
-package io.annulus.resp;
+package io.annulus.support.limit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

@@ -1,4 +1,4 @@
-package io.annulus.resp;
+package io.annulus.support.limit;
 
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -7,7 +7,7 @@ import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
 /** Counts events by key, and forgets a key some time after its last event. When it is full, the quietest key goes. Any thread. */
-final class RecentCounts<K> {
+public final class RecentCounts<K> {
     private record Count(long events, long lastNanos) {}
 
     private final Map<K, Count> counts = new LinkedHashMap<>();
@@ -15,13 +15,13 @@ final class RecentCounts<K> {
     private final long keepNanos;
     private final LongSupplier nanos;
 
-    RecentCounts(int mostKeys, Duration keep, LongSupplier nanos) {
+    public RecentCounts(int mostKeys, Duration keep, LongSupplier nanos) {
         this.mostKeys = mostKeys;
         this.keepNanos = keep.toNanos();
         this.nanos = nanos;
     }
 
-    synchronized void add(K key) {
+    public synchronized void add(K key) {
         long events = of(key) + 1;
         counts.remove(key);
         counts.put(key, new Count(events, nanos.getAsLong()));
@@ -30,12 +30,12 @@ final class RecentCounts<K> {
         }
     }
 
-    synchronized long of(K key) {
+    public synchronized long of(K key) {
         Count count = counts.get(key);
         return count == null || nanos.getAsLong() - count.lastNanos() >= keepNanos ? 0 : count.events();
     }
 
-    synchronized Map<K, Long> all() {
+    public synchronized Map<K, Long> all() {
         return counts.keySet().stream().filter(key -> of(key) > 0).collect(Collectors.toMap(key -> key, this::of));
     }
 }

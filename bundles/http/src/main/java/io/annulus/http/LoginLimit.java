@@ -1,0 +1,60 @@
+package io.annulus.http;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.annulus.http.AccessPolicy.Decision;
+import io.annulus.support.limit.FailedLogins;
+import io.annulus.support.limit.RecentCounts;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.function.LongSupplier;
+
+/**
+ * Limits the failed logins of each address. Credentials that were recently admitted from an address are exempt there, so that its other
+ * clients cannot lock them out. The realm still checks them on every request. Any thread; logins that run when the limit is reached finish.
+ */
+public final class LoginLimit {
+    private static final int MAX_EXEMPTIONS = 4096;
+    private static final Duration EXEMPTION = Duration.ofHours(1);
+
+    private final AccessPolicy.Users users;
+    private final FailedLogins failures;
+    private final RecentCounts<String> admitted;
+
+    public LoginLimit(AccessPolicy.Users users, LongSupplier nanos) {
+        this.users = users;
+        failures = new FailedLogins(nanos);
+        admitted = new RecentCounts<>(MAX_EXEMPTIONS, EXEMPTION, nanos);
+    }
+
+    /** The policy's decision, or {@link Decision#BLOCKED} without asking the realm. */
+    public Decision decide(AccessPolicy policy, String address, String authorization) {
+        // A browser first asks without credentials, and needs the challenge.
+        if (authorization.isEmpty() || !(policy instanceof AccessPolicy.RoleRequired)) {
+            return policy.decide(authorization, users);
+        }
+        String login = digest(address + " " + authorization);
+        boolean isExempt = admitted.of(login) > 0;
+        if (!isExempt && failures.blocks(address)) {
+            return Decision.BLOCKED;
+        }
+        Decision decision = policy.decide(authorization, users);
+        if (decision == Decision.ALLOWED) {
+            admitted.add(login);
+        } else if (decision == Decision.UNAUTHENTICATED && !isExempt) {
+            failures.add(address);
+        }
+        return decision;
+    }
+
+    /** Keeps passwords out of the table, and its entries small. */
+    private static String digest(String text) {
+        try {
+            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(text.getBytes(UTF_8)));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("This JVM lacks SHA-256.", e);
+        }
+    }
+}
