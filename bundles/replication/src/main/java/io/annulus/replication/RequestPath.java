@@ -189,15 +189,7 @@ final class RequestPath {
         localReads = new LocalReads(node, local, maintenance, versioning, writeIds);
         cutoffs = new Cutoffs(node, versioning, new BallotFloors(storage.system()));
         leases = new NodeLeases(node, environment.rings(), storage);
-        consensus = new Consensus(
-                node,
-                new VoteRecords(
-                        node, versioning, new ReadTargets(node, reads::order, reads::isLastResort, reads.times())),
-                local,
-                cutoffs,
-                retention,
-                leases,
-                admission);
+        consensus = new Consensus(node, newVoteRecords(), local, cutoffs, retention, leases, admission);
         operations = new Operations(node, admission, discards::count, writeIds);
         pages = new Pages(node, reads, consensus, versioning);
         protocols = newProtocols(writeIds);
@@ -215,6 +207,11 @@ final class RequestPath {
         annulus.connect(forgetter::status, hints, handoff.held(), reads);
         catchUp = newCatchUp(journal);
         regionHost = newRegionHost(retention, held);
+    }
+
+    private VoteRecords newVoteRecords() {
+        ReadTargets targets = new ReadTargets(node, reads::order, reads::isLastResort, reads.times());
+        return new VoteRecords(node, environment.versioning(), targets);
     }
 
     private ByKind<KeyProtocol> newProtocols(WriteIds writeIds) {

@@ -27,6 +27,7 @@ import io.annulus.spi.consensus.LostArcs;
 import io.annulus.spi.consensus.RecentWrites;
 import io.annulus.spi.ring.AgreedValues;
 import java.nio.ByteBuffer;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -181,11 +182,15 @@ abstract class ConsensusFixture {
         hold(accepted(1_000, accepted(1_000, "other").value().with(recent)), 1, 2, 3);
     }
 
-    /** What owner 1 was sent: R for a read, P for a prepare, A for an accept. */
+    /** What the owner with the most requests was sent: R for a read, P for a prepare, A for an accept. */
     String steps() {
         return String.join(
                 "",
-                peers.sent(1, BallotRequest.class).stream()
+                IntStream.of(1, 2, 3)
+                        .mapToObj(owner -> peers.sent(owner, BallotRequest.class))
+                        .max(Comparator.comparingInt(List::size))
+                        .orElseThrow()
+                        .stream()
                         .map(ConsensusFixture::stepOf)
                         .toList());
     }

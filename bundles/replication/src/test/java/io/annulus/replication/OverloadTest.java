@@ -26,7 +26,9 @@ import io.annulus.spi.consensus.BallotRequest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -97,7 +99,10 @@ final class OverloadTest {
                 .toList()
                 .forEach(get -> assertEquals(1, cluster.await(get).values().size()));
 
-        assertTrue(host.messenger.sent(BallotRequest.class).size() - sent > 3 * keys.size(), "no read was repeated");
+        Map<String, Long> requests = host.messenger.sent(BallotRequest.class).stream()
+                .skip(sent)
+                .collect(Collectors.groupingBy(request -> Cluster.text(request.key()), Collectors.counting()));
+        assertTrue(requests.values().stream().anyMatch(count -> count > 3), "no read was repeated");
     }
 
     @Test

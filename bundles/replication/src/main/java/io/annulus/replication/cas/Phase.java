@@ -125,9 +125,11 @@ final class Phase {
                 ask.accept(owner);
             }
         }
+        if (!isMajority(placement, owner -> asked.contains(owner.node()))) {
+            askDeferred();
+        }
         if (!deferred.isEmpty()) {
-            boolean areEnoughAsked = isMajority(placement, owner -> asked.contains(owner.node()));
-            deferral = node.loop().schedule(areEnoughAsked ? spare.afterNanos() : 0, this::askDeferred);
+            deferral = node.loop().schedule(spare.afterNanos(), this::askDeferred);
         }
         timer = node.after(isMajority(placement, this::mayStillVote) ? timeoutMillis : 0, this::end);
     }
