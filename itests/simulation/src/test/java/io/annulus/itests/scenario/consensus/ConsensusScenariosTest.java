@@ -154,7 +154,7 @@ class ConsensusScenariosTest {
 
         assertEquals(2, history.completed());
         assertEquals(
-                List.of(0, 0, 0),
+                List.of(0, 0),
                 sent.stream().map(request -> request.record().length).toList());
     }
 
