@@ -14,6 +14,8 @@ final class Copier {
     private static final int LEAST_PAGE_BYTES = 1024;
     private static final int SMALL_PAGE_BYTES = 64 << 10;
     private static final int RESTS = 9;
+    /** What a request costs in the budget beside its records. */
+    private static final int REQUEST_BYTES = 16 << 10;
 
     /** The round trip up to which {@code parallel.ranges} holds as it is. */
     private static final long NEAR_NANOS = 5_000_000;
@@ -75,7 +77,7 @@ final class Copier {
 
     /**
      * Goes on after a request: at once where new owners are waited for. Whoever heals or compares leaves nine tenths of the time to others, however
-     * long a request takes.
+     * long a request takes. While clients wait, the budget alone sets the pace.
      */
     void rest(long beganNanos, Runnable next) {
         rest(beganNanos, true, next);
@@ -83,7 +85,11 @@ final class Copier {
 
     /** @param hasCopied whether records came, or were read; otherwise the rest is short */
     void rest(long beganNanos, boolean hasCopied, Runnable next) {
-        if (epoch == UPKEEP) {
+        if (epoch == UPKEEP && environment.loop().background().doClientsWait()) {
+            // The request has mostly waited for the budget. A rest on top would take the guaranteed rate away.
+            pacer.spend(REQUEST_BYTES);
+            environment.loop().executeInBackground(next);
+        } else if (epoch == UPKEEP) {
             long took = Math.max(0, environment.now() - beganNanos);
             environment
                     .loop()
