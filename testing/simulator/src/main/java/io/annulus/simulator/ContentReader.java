@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * Goes through a message once, by its structure, for its hash and its size. {@code hashCode} would not do, since records
@@ -22,6 +23,11 @@ final class ContentReader {
     private TraceHash hash = new TraceHash();
     private long bytes;
     private boolean fixed;
+    private UnaryOperator<String> mask = UnaryOperator.identity();
+
+    void maskTexts(UnaryOperator<String> next) {
+        mask = next;
+    }
 
     Content read(Record message) {
         TraceHash outerHash = hash;
@@ -47,7 +53,8 @@ final class ContentReader {
             addContent(RecordShape.of(part.getClass()).isFixed() ? remembered(part) : read(part));
         } else if (value instanceof Number number) {
             addNumber(number.longValue());
-        } else if (value instanceof String text) {
+        } else if (value instanceof String unmasked) {
+            String text = mask.apply(unmasked);
             bytes += LENGTH_BYTES + text.length();
             hash.add(text);
         } else if (value instanceof byte[] array) {

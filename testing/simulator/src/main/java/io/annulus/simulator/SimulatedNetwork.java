@@ -105,6 +105,11 @@ public final class SimulatedNetwork {
         links.values().forEach(ways -> ways.values().forEach(SimulatedLink::mend));
     }
 
+    /** Keeps what differs between runs, such as a real path, out of the size and hash of messages. They are delivered unchanged. */
+    public void maskTexts(UnaryOperator<String> mask) {
+        contents.maskTexts(mask);
+    }
+
     /** Delivers only messages that a predicate of the sender and the message accepts; the rest is lost. */
     public void deliverOnly(BiPredicate<Sender, Message> accepted) {
         filter = Objects.requireNonNull(accepted, "accepted");

@@ -59,6 +59,11 @@ final class ScheduledBackups implements AutoCloseable {
             return;
         }
         root = Optional.of(Files.createTempDirectory("annulus-backups"));
+        String path = root.get().toString();
+        // The orders of a restore name the real folder, and on a line of its own the manifest's inode and time.
+        stage.world
+                .network()
+                .maskTexts(text -> text.contains(path) ? text.replace(path, "").replaceAll("(?m)^\\[.*]$", "") : text);
         int keep = 1 + random.nextInt(2);
         boolean isShared = random.nextInt(3) > 0;
         long everyMillis = random.between(10_000, 20_000);
