@@ -13,20 +13,26 @@ import java.util.function.LongSupplier;
 
 /**
  * Limits the failed logins of each address. Credentials that were recently admitted from an address are exempt there, so that its other
- * clients cannot lock them out. The realm still checks them on every request. Any thread; logins that run when the limit is reached finish.
+ * clients cannot lock them out with a wrong password. The realm still checks them on every request. A blocked client could go on guessing exempt
+ * credentials, so many different attempts suspend the exemptions too. Any thread; logins that run when the limit is reached finish.
  */
 public final class LoginLimit {
-    private static final int MAX_EXEMPTIONS = 4096;
+    private static final int MAX_ENTRIES = 4096;
+    private static final int MAX_GUESSES = 100;
     private static final Duration EXEMPTION = Duration.ofHours(1);
 
     private final AccessPolicy.Users users;
     private final FailedLogins failures;
     private final RecentCounts<String> admitted;
+    private final RecentCounts<String> blockedLogins;
+    private final RecentCounts<String> guessesByAddress;
 
     public LoginLimit(AccessPolicy.Users users, LongSupplier nanos) {
         this.users = users;
         failures = new FailedLogins(nanos);
-        admitted = new RecentCounts<>(MAX_EXEMPTIONS, EXEMPTION, nanos);
+        admitted = new RecentCounts<>(MAX_ENTRIES, EXEMPTION, nanos);
+        blockedLogins = new RecentCounts<>(MAX_ENTRIES, FailedLogins.PAUSE, nanos);
+        guessesByAddress = new RecentCounts<>(MAX_ENTRIES, FailedLogins.PAUSE, nanos);
     }
 
     /** The policy's decision, or {@link Decision#BLOCKED} without asking the realm. */
@@ -35,9 +41,16 @@ public final class LoginLimit {
         if (authorization.isEmpty() || !(policy instanceof AccessPolicy.RoleRequired)) {
             return policy.decide(authorization, users);
         }
+        if (guessesByAddress.of(address) >= MAX_GUESSES) {
+            return Decision.BLOCKED;
+        }
         String login = digest(address + " " + authorization);
         boolean isExempt = admitted.of(login) > 0;
         if (!isExempt && failures.blocks(address)) {
+            if (blockedLogins.of(login) == 0) {
+                guessesByAddress.add(address);
+            }
+            blockedLogins.add(login);
             return Decision.BLOCKED;
         }
         Decision decision = policy.decide(authorization, users);

@@ -47,6 +47,21 @@ class LoginLimitTest {
     }
 
     @Test
+    void anExemptPasswordCannotBeGuessedWithoutLimit() {
+        assertEquals(ALLOWED, logIn(SHARED, "secret"));
+        failTenTimes("wrong");
+        for (int guess = 0; guess < 100; guess++) {
+            assertEquals(ALLOWED, logIn(SHARED, "secret"));
+            // A client that repeats its password makes only one guess.
+            assertEquals(BLOCKED, logIn(SHARED, "guess" + guess));
+            assertEquals(BLOCKED, logIn(SHARED, "guess" + guess));
+        }
+        assertEquals(BLOCKED, logIn(SHARED, "secret"));
+        seconds = 60;
+        assertEquals(ALLOWED, logIn(SHARED, "secret"));
+    }
+
+    @Test
     void aRevokedPasswordFailsAtOnceAndDoesNotBlockItsSuccessor() {
         assertEquals(ALLOWED, logIn(SHARED, "secret"));
         valid = "new";
