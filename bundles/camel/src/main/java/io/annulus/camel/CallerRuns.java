@@ -19,7 +19,7 @@ final class CallerRuns extends SynchronousExecutorService {
     }
 
     /** Keeps a pool from discarding a group in silence. Its other tasks keep their policy. */
-    private record Reporting(RejectedExecutionHandler configured) implements RejectedExecutionHandler {
+    private record Reporting(RejectedExecutionHandler configured, int aggregators) implements RejectedExecutionHandler {
         @Override
         public void rejectedExecution(Runnable task, ThreadPoolExecutor pool) {
             if (task instanceof Send) {
@@ -36,15 +36,30 @@ final class CallerRuns extends SynchronousExecutorService {
     }
 
     static ExecutorService wrap(ExecutorService executor) {
-        if (executor instanceof ThreadPoolExecutor pool && !(pool.getRejectedExecutionHandler() instanceof Reporting)) {
-            pool.setRejectedExecutionHandler(new Reporting(pool.getRejectedExecutionHandler()));
+        if (executor instanceof ThreadPoolExecutor pool) {
+            countAggregators(pool, 1);
         }
         return executor instanceof SynchronousExecutorService ? executor : new CallerRuns(executor);
     }
 
     /** Camel must shut down the executor that it has created, and not this wrapper. */
     static ExecutorService unwrap(ExecutorService executor) {
-        return executor instanceof CallerRuns wrapper ? wrapper.configured : executor;
+        if (!(executor instanceof CallerRuns wrapper)) {
+            return executor;
+        }
+        if (wrapper.configured instanceof ThreadPoolExecutor pool) {
+            countAggregators(pool, -1);
+        }
+        return wrapper.configured;
+    }
+
+    /** A shared pool outlives its aggregators, and must not keep their class loader. */
+    private static synchronized void countAggregators(ThreadPoolExecutor pool, int change) {
+        RejectedExecutionHandler handler = pool.getRejectedExecutionHandler();
+        Reporting before = handler instanceof Reporting reporting ? reporting : new Reporting(handler, 0);
+        int aggregators = before.aggregators() + change;
+        pool.setRejectedExecutionHandler(
+                aggregators > 0 ? new Reporting(before.configured(), aggregators) : before.configured());
     }
 
     @Override

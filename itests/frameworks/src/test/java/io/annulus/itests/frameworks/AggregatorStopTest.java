@@ -1,5 +1,6 @@
 package io.annulus.itests.frameworks;
 
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.api.Keyspace;
@@ -118,6 +119,26 @@ class AggregatorStopTest extends WithAggregators {
         assertDelivered();
         removeWithoutWaiting(camel);
         Await.until("the pool has ended", () -> !sender.join().isAlive());
+    }
+
+    @Test
+    void sharedPoolGetsItsPolicyBackWhenTheLastAggregatorIsRemoved() throws Exception {
+        ThreadPoolExecutor.DiscardPolicy policy = new ThreadPoolExecutor.DiscardPolicy();
+        ThreadPoolExecutor shared = new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS, new SynchronousQueue<>(), policy);
+        CamelContext first = node(groups(1), each -> each.completionSize(2)
+                .executorService(shared)
+                .routeId("in")
+                .process(target));
+        CamelContext second = node(groups(2), each -> each.completionSize(2)
+                .executorService(shared)
+                .routeId("in")
+                .process(target));
+        shared.shutdown();
+        removeWithoutWaiting(first);
+        send(second, "a", "b");
+        assertDelivered("ab");
+        removeWithoutWaiting(second);
+        assertSame(policy, shared.getRejectedExecutionHandler());
     }
 
     private static void removeWithoutWaiting(CamelContext camel) throws Exception {
