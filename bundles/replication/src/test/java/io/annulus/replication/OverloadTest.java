@@ -168,12 +168,14 @@ final class OverloadTest {
     void whatWaitedForTheLoopTooLongIsNotBegun() {
         Cluster cluster = cluster(1_000);
         Host host = cluster.owner(KEY, 0);
+        Keyspace keyspace = host.replication.newHandle(host.keyspace(), new Client("com.acme.late", "1.0.0", 7));
         host.node.pause(Duration.ofSeconds(2));
         CompletionStage<WriteResult> put =
-                host.keyspace().put(KEY, bytes("a"), WriteOptions.defaults().withTimeoutMillis(500));
+                keyspace.put(KEY, bytes("a"), WriteOptions.defaults().withTimeoutMillis(500));
         assertEquals(
                 Effect.NOT_APPLIED,
                 cluster.failure(OverloadedException.class, put).effect());
+        assertEquals(1, host.replication.annulus().clients().get(0).load().refused());
         cluster.settle();
         for (int i = 0; i < 3; i++) {
             assertEquals(List.of(), cluster.heldValues(cluster.owner(KEY, i), KEY));

@@ -89,7 +89,7 @@ public final class Access {
         this.allowance = allowance;
         this.sinceMillis = clients.runtime().time().wallMillis();
         this.measuredNanos = clients.runtime().time().nanos();
-        this.window = Window.ofWrites(measuredNanos);
+        this.window = Window.ofWrites(measuredNanos, clients.admission()::windowBytes);
         this.reads = new LargeReads(clients.admission());
     }
 
@@ -225,6 +225,11 @@ public final class Access {
         return share.sheds(waitedNanos);
     }
 
+    /** An admitted operation is rejected without a start. */
+    public void countRefusal() {
+        share.countRefusal();
+    }
+
     /** Any thread. */
     public LargeReads reads() {
         return reads;
@@ -318,8 +323,9 @@ public final class Access {
         Admission admission = clients.admission();
         return new OverloadedException(
                 "The node is overloaded, with " + admission.operations() + " operations and " + admission.bytes()
-                        + " bytes in flight. It has reached its adaptive limit, or max.in.flight or"
-                        + " max.in.flight.bytes in annulus.replication.cfg."
+                        + " bytes in flight. It now admits " + admission.limit()
+                        + " operations (at most max.in.flight) and "
+                        + admission.mostBytes() + " bytes (max.in.flight.bytes in annulus.replication.cfg)."
                         + " The operation was not applied; retry later.",
                 Receipt.none(0),
                 admission.retryAfterMillis());

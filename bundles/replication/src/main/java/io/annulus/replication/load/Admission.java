@@ -21,6 +21,9 @@ public final class Admission {
 
     private static final long MAX_RETRY_MILLIS = 10_000;
 
+    /** A peer's send queue and the queue of the commit log hold this several times by default, and drop what exceeds them. */
+    private static final long WINDOW_BYTES = 8 << 20;
+
     private final long mostBytes;
     private final Overload overload;
 
@@ -88,6 +91,10 @@ public final class Admission {
         /** An operation that was let in is refused after all. */
         public void refuse(long bytes) {
             leave(bytes);
+            countRefusal();
+        }
+
+        public void countRefusal() {
             turnedAway.increment();
             refused.increment();
         }
@@ -158,9 +165,13 @@ public final class Admission {
         meanAnswerBytes += (bytes - meanAnswerBytes) / WEIGHT;
     }
 
-    /** The memory for the answers that one consumer waits for. */
-    long readBytes() {
-        return mostBytes / Math.max(1, busy.get() / 2);
+    /** The bytes of the writes that one consumer may have started, and likewise of the answers that it waits for. */
+    public long windowBytes() {
+        return WINDOW_BYTES / Math.max(1, busy.get() / 2);
+    }
+
+    public long mostBytes() {
+        return mostBytes;
     }
 
     /** What a read is likely to bring. */

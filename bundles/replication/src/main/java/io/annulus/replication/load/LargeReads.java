@@ -2,7 +2,7 @@ package io.annulus.replication.load;
 
 import java.util.Optional;
 
-/** Has the reads of one client wait until there is memory for their answers. Owned by the event loop, unless a method says otherwise. */
+/** Has the reads of one client wait until the queues have room for their answers. Owned by the event loop, unless a method says otherwise. */
 public final class LargeReads {
     private static final int SMALL_BYTES = 2 << 10;
     private static final int WEIGHT = 16;
@@ -19,7 +19,7 @@ public final class LargeReads {
     public LargeReads(Admission admission) {
         this.admission = admission;
         this.window =
-                Window.of(() -> (int) Math.min(Integer.MAX_VALUE, 1 + admission.readBytes() / (1 + expectedBytes())));
+                Window.of(() -> (int) Math.min(Integer.MAX_VALUE, 1 + admission.windowBytes() / (1 + expectedBytes())));
     }
 
     public void answered(long bytes) {

@@ -181,7 +181,7 @@ public final class Operations {
                     ? Optional.of(access.window())
                     : access.reads().window().filter(any -> asked.isRead());
             if (window.isPresent()) {
-                turn = Optional.of(new WindowTurn(node, window.get(), timeoutMillis * 1_000_000L, this::start));
+                turn = Optional.of(new WindowTurn(node, window.get(), bytes, timeoutMillis * 1_000_000L, this::start));
                 turn.get().take(latestNanos());
             } else {
                 start();
@@ -203,9 +203,11 @@ public final class Operations {
             if (state.isEmpty() || node.isClosed()) {
                 onFailure(Failures.notServed(node, asked.keyspace()));
             } else if (now - latestNanos() >= 0 || access.sheds(now - beginNanos)) {
+                access.countRefusal();
                 onFailure(new OverloadedException(
                         "The operation was queued for " + (timeoutMillis - leftMillis) + " ms of its timeout of "
-                                + timeoutMillis + " ms. It was not applied; retry later.",
+                                + timeoutMillis
+                                + " ms, and the node is too busy to start it. It was not applied; retry later.",
                         Receipt.none(0),
                         admission.retryAfterMillis()));
             } else {

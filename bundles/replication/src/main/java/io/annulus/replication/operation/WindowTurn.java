@@ -27,6 +27,7 @@ final class WindowTurn extends Underway {
 
     private final NodeContext node;
     private final Window window;
+    private final long bytes;
     private final long timeoutNanos;
     private final Runnable operation;
     private final Runnable entered = this::onEntered;
@@ -35,9 +36,10 @@ final class WindowTurn extends Underway {
     private long enteredNanos;
 
     /** @param operation starts the operation, or rejects it if its time has passed or the node is closed */
-    WindowTurn(NodeContext node, Window window, long timeoutNanos, Runnable operation) {
+    WindowTurn(NodeContext node, Window window, long bytes, long timeoutNanos, Runnable operation) {
         this.node = node;
         this.window = window;
+        this.bytes = bytes;
         this.timeoutNanos = timeoutNanos;
         this.operation = operation;
     }
@@ -48,12 +50,12 @@ final class WindowTurn extends Underway {
      * @param latestNanos from when on the operation rejects itself; it is then run without a place
      */
     void take(long latestNanos) {
-        if (window.tryEnter()) {
+        if (window.tryEnter(bytes)) {
             enteredNanos = node.now();
             state = state.to(State.STARTED);
             operation.run();
         } else {
-            window.await(entered);
+            window.await(bytes, entered);
             node.begin(this);
             timer = node.at(latestNanos, this::abandon);
         }
@@ -76,7 +78,7 @@ final class WindowTurn extends Underway {
             window.cancel(entered);
         } else if (before != State.ENDED) {
             long now = node.now();
-            window.leave(now, hasRun ? now - enteredNanos : 0, timeoutNanos);
+            window.leave(bytes, now, hasRun ? now - enteredNanos : 0, timeoutNanos);
         }
     }
 
@@ -85,6 +87,7 @@ final class WindowTurn extends Underway {
         state = state.to(State.ENTERED);
         enteredNanos = node.now();
         node.loop().execute(() -> {
+            window.started();
             if (state == State.ENTERED) {
                 state = state.to(State.STARTED);
                 stopWaiting();

@@ -12,7 +12,7 @@ class SlowReplicasWindowTest {
     private static final long TIMEOUT_NANOS = Duration.ofSeconds(5).toNanos();
 
     private final SimulatedWorld world = new SimulatedWorld(1);
-    private final Window window = Window.ofWrites(world.nanos());
+    private final Window window = Window.ofWrites(world.nanos(), () -> Long.MAX_VALUE);
     private Duration latency = Duration.ofMillis(2);
     private long longestWaitNanos;
 
@@ -34,12 +34,15 @@ class SlowReplicasWindowTest {
         Runnable send = () -> {
             long tookNanos = latency.toNanos();
             longestWaitNanos = Math.max(longestWaitNanos, world.nanos() - calledNanos);
-            world.after(latency, () -> window.leave(world.nanos(), tookNanos, TIMEOUT_NANOS));
+            world.after(latency, () -> window.leave(1, world.nanos(), tookNanos, TIMEOUT_NANOS));
         };
-        if (window.tryEnter()) {
+        if (window.tryEnter(1)) {
             send.run();
         } else {
-            window.await(send);
+            window.await(1, () -> {
+                window.started();
+                send.run();
+            });
         }
     }
 }
