@@ -49,6 +49,8 @@ final class StockKaraf {
                 logLevel(LogLevelOption.LogLevel.INFO),
                 systemTimeout(BOOT_MILLIS)));
         options.addAll(repositories(repository));
+        options.addAll(configurationAfterFeaturesService());
+        options.addAll(keptLog());
         options.addAll(ports());
         for (String flag : flagsOfKaraf(version)) {
             options.add(new VMOption(flag));
@@ -65,6 +67,31 @@ final class StockKaraf {
                         "org.ops4j.pax.url.mvn.localRepository",
                         local.directory().toString()),
                 editConfigurationFilePut(file, "org.ops4j.pax.url.mvn.repositories", CENTRAL));
+    }
+
+    /**
+     * Delays the first scan of etc, which brings up the {@code mvn:} URL handler, until the features service (start level 15) has
+     * had a second to look for that handler. If the handler appears while the service looks, the service restarts after the boot, just
+     * as the first test loads its classes. The restart unregisters a resolver hook, and Felix then fails a dynamic import in progress
+     * with a ClassNotFoundException.
+     */
+    private static List<Option> configurationAfterFeaturesService() {
+        String file = "etc/config.properties";
+        return List.of(
+                editConfigurationFilePut(file, "felix.fileinstall.noInitialDelay", "false"),
+                editConfigurationFilePut(file, "felix.fileinstall.active.level", "16"));
+    }
+
+    /** Writes a copy of the log beside Karaf's directory, because Pax Exam deletes that directory even after a failure. */
+    private static List<Option> keptLog() {
+        String file = "etc/org.ops4j.pax.logging.cfg";
+        return List.of(
+                editConfigurationFilePut(file, "log4j2.appender.kept.type", "File"),
+                editConfigurationFilePut(file, "log4j2.appender.kept.name", "Kept"),
+                editConfigurationFilePut(file, "log4j2.appender.kept.fileName", "${karaf.base}.log"),
+                editConfigurationFilePut(file, "log4j2.appender.kept.layout.type", "PatternLayout"),
+                editConfigurationFilePut(file, "log4j2.appender.kept.layout.pattern", "${log4j2.pattern}"),
+                editConfigurationFilePut(file, "log4j2.rootLogger.appenderRef.Kept.ref", "Kept"));
     }
 
     private static List<Option> ports() {
