@@ -1,5 +1,6 @@
 package io.annulus.shell.doctor;
 
+import io.annulus.api.admin.Problem;
 import io.annulus.api.cluster.Endpoint;
 import io.annulus.api.cluster.MemberStatus;
 import io.annulus.api.cluster.NodeId;
@@ -78,15 +79,34 @@ final class NetworkChecks {
                     String ways = entry.getValue().there()
                             ? "arrive from " + node
                             : entry.getValue().back() ? "reach " + node : "reach " + node + " or arrive from it";
+                    if (!isPathTooNarrow(patient, node)) {
+                        return Fault.note(
+                                "the check is inconclusive, because a large test message did not " + ways + " in time",
+                                "It queues behind large values and streaming, so load can delay or drop it.",
+                                "If this persists without load, run kv:doctor on " + node + " too.");
+                    }
                     return Fault.error(
                             "small datagrams get through, but datagrams of " + bytes + " bytes do not " + ways,
                             "Values of about 1 KiB or more, streaming and anti-entropy messages never arrive.",
                             "Allow packets of " + bytes
                                     + " bytes (check the MTU with ip link, and firewall rules for fragments and ICMP), or set "
                                     + transport.place("datagram.bytes")
-                                    + " on all nodes to a multiple of 32 that is at least " + HEADER_BYTES
-                                    + " below the path MTU, such as 1184.");
+                                    + " on all nodes to a multiple of 32 that is at least 80 below the path MTU.");
                 });
+    }
+
+    /**
+     * A missing echo proves nothing, because only the large one waits in the bulk queue. The transport's probes bypass the queues, and it reports
+     * a path once long probes are lost repeatedly while the short ones behind them are answered. Its {@code PathMtusTest} pins these words.
+     */
+    private static boolean isPathTooNarrow(Patient patient, NodeId node) {
+        return patient.annulus().stream()
+                .flatMap(annulus -> annulus.members().stream())
+                .filter(view -> view.member().node().equals(node))
+                .map(view -> "do not reach " + view.member().endpoint() + " in one piece")
+                .anyMatch(words -> patient.startup().problems().stream()
+                        .anyMatch(problem -> problem.kind().equals(Problem.TRANSPORT)
+                                && problem.message().contains(words)));
     }
 
     private static Stream<Fault> slowPeers(Patient patient) {

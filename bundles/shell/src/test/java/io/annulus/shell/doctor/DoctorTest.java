@@ -7,6 +7,7 @@ import io.annulus.api.HintStatus;
 import io.annulus.api.NodeOpinion;
 import io.annulus.api.NodeReport;
 import io.annulus.api.Reach;
+import io.annulus.api.admin.Problem;
 import io.annulus.api.cluster.Endpoint;
 import io.annulus.api.cluster.MemberStatus;
 import io.annulus.api.cluster.NodeId;
@@ -38,6 +39,7 @@ class DoctorTest {
     private final Map<NodeId, Reach> reach = new HashMap<>(Map.of(new NodeId("n2"), new Reach(true, true)));
     private final List<PeerTraffic> peers = new ArrayList<>();
     private final Map<String, Long> counters = new HashMap<>();
+    private final List<Problem> problems = new ArrayList<>();
     private List<String> keys = List.of("k1");
     private Optional<String> jvmAccess = Optional.of("open");
     private boolean hasStarted = true;
@@ -373,16 +375,22 @@ class DoctorTest {
     }
 
     @Test
-    void datagramsThatDoNotPassAreToldByTheirWay() {
+    void aMissingEchoIsAnMtuErrorOnlyIfPathProbesToThatPeerFailToo() {
         reach.put(new NodeId("n2"), new Reach(false, true));
-        reach.put(new NodeId("n3"), new Reach(true, false));
+        reach.put(new NodeId("n3"), new Reach(false, false));
         planted.add("datagram-size");
         assertFound();
+        assertEquals(Finding.Severity.NOTE, examine().get(0).severity());
+
+        problems.add(Problem.degraded(
+                Problem.TRANSPORT,
+                "A path MTU is too small: packets of 1244 bytes do not reach 127.0.0.2:7800 in one piece"));
         assertEquals(
-                Set.of(
-                        "small datagrams get through, but datagrams of 1468 bytes do not reach n2",
-                        "small datagrams get through, but datagrams of 1468 bytes do not arrive from n3"),
-                examine().stream().map(Finding::evidence).collect(Collectors.toSet()));
+                List.of(Finding.Severity.ERROR, Finding.Severity.NOTE),
+                examine().stream().map(Finding::severity).toList());
+        assertEquals(
+                "small datagrams get through, but datagrams of 1468 bytes do not reach n2",
+                examine().get(0).evidence());
         assertTrue(examine().get(0).mend().contains("set datagram.bytes in etc/annulus.transport.cfg on all nodes"));
     }
 
@@ -465,6 +473,6 @@ class DoctorTest {
                 Optional.of(strays),
                 keys,
                 Optional.empty(),
-                new Startup(jvmAccess, List.of())));
+                new Startup(jvmAccess, problems)));
     }
 }
