@@ -8,6 +8,7 @@ import io.annulus.api.cluster.ClusterKeys;
 import io.annulus.api.cluster.NodeId;
 import io.annulus.api.net.Network;
 import io.annulus.api.net.PeerTraffic;
+import io.annulus.api.runtime.EventLoop;
 import io.annulus.api.runtime.JvmAccess;
 import io.annulus.api.runtime.NodeRuntime;
 import io.annulus.api.storage.StorageEngine;
@@ -48,6 +49,7 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
 public final class DoctorCommand extends NodeAction {
 
     private static final int PATIENCE_MILLIS = 5_000;
+    private static final int DROP_WATCH_MILLIS = 2_000;
 
     @Option(name = "-j", aliases = "--json", description = "Print one line of JSON.")
     boolean json;
@@ -85,7 +87,7 @@ public final class DoctorCommand extends NodeAction {
         try {
             peers = network.isEmpty() || runtime.isEmpty()
                     ? peers
-                    : Answers.ask(runtime.get().loop(), network.get()::peers, PATIENCE_MILLIS);
+                    : traffic(node, runtime.get().loop(), network.get());
             others = annulus.isEmpty() ? others : others(annulus.get());
         } catch (CommandException e) {
             // A dead or stuck loop is a finding of its own, and the checks that need no loop still run.
@@ -118,6 +120,36 @@ public final class DoctorCommand extends NodeAction {
                 new Startup(
                         node.now(JvmAccess.class).map(JvmAccess::description),
                         runtime.map(present -> present.problems().current()).orElse(List.of())));
+    }
+
+    /** The transport counts drops since a connection opened, so only a second look shows whether they continue. */
+    private static List<PeerTraffic> traffic(Node node, EventLoop loop, Network network)
+            throws CommandException, InterruptedException {
+        List<PeerTraffic> before = Answers.ask(loop, network::peers, PATIENCE_MILLIS);
+        if (before.stream().allMatch(peer -> peer.refused() == 0)) {
+            return before;
+        }
+        node.console().pause(DROP_WATCH_MILLIS);
+        return Answers.ask(loop, network::peers, PATIENCE_MILLIS).stream()
+                .map(now -> withDropsSince(before, now))
+                .toList();
+    }
+
+    private static PeerTraffic withDropsSince(List<PeerTraffic> before, PeerTraffic now) {
+        long earlier = before.stream()
+                .filter(then -> then.peer().equals(now.peer()) && then.kind().equals(now.kind()))
+                .mapToLong(PeerTraffic::refused)
+                .sum();
+        return new PeerTraffic(
+                now.peer(),
+                now.kind(),
+                now.sentMessages(),
+                now.sentBytes(),
+                now.receivedMessages(),
+                now.receivedBytes(),
+                now.waitingBytes(),
+                Math.max(0, now.refused() - earlier),
+                now.roundTripMicros());
     }
 
     /** All questions go at once, since one silent node has each of them last as long as may be. */

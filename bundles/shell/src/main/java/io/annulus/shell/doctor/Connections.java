@@ -8,7 +8,7 @@ import java.util.Optional;
 /**
  * The node's use of the network.
  *
- * @param peers traffic to and from each peer
+ * @param peers traffic to and from each peer; the checks take its refused messages as recent
  * @param counters counters of the transport, by name
  * @param openHttpAddresses network addresses on which the status page and the metrics need no login
  * @param httpFailure why the built-in HTTP server cannot start

@@ -4,9 +4,13 @@ import io.annulus.api.admin.Problem;
 import io.annulus.api.cluster.Endpoint;
 import io.annulus.api.cluster.MemberStatus;
 import io.annulus.api.cluster.NodeId;
+import io.annulus.api.net.PeerTraffic;
 import io.annulus.shell.Spans;
 import io.annulus.shell.doctor.Check.Fault;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What goes between nodes. */
@@ -110,17 +114,30 @@ final class NetworkChecks {
     }
 
     private static Stream<Fault> slowPeers(Patient patient) {
-        return patient.connections().peers().stream()
+        Map<Endpoint, List<PeerTraffic>> slow = patient.connections().peers().stream()
                 .filter(peer -> peer.refused() > 0 || peer.roundTripMicros() > FAR_MICROS)
                 .filter(peer -> !isDown(patient, peer.peer()))
-                .flatMap(peer -> Fault.warning(
-                        "the round trip to " + peer.peer() + " takes " + peer.roundTripMicros() / 1_000
-                                + " ms; its send queue holds "
-                                + Spans.size(peer.waitingBytes()) + ", and " + peer.refused()
-                                + " messages were dropped because the queue was full",
-                        "Operations that need this peer are slow or fail.",
-                        "Check the peer's load with kv:status on that node, and check the network path to it."))
-                .distinct();
+                .collect(Collectors.groupingBy(PeerTraffic::peer, TreeMap::new, Collectors.toList()));
+        return slow.entrySet().stream().flatMap(entry -> slowPeer(patient, entry.getKey(), entry.getValue()));
+    }
+
+    private static Stream<Fault> slowPeer(Patient patient, Endpoint peer, List<PeerTraffic> classes) {
+        Stream<String> roundTrip = classes.stream().mapToLong(PeerTraffic::roundTripMicros).max().stream()
+                .filter(micros -> micros > FAR_MICROS)
+                .mapToObj(micros -> "the round trip takes " + micros / 1_000 + " ms");
+        List<String> drops = classes.stream()
+                .filter(traffic -> traffic.refused() > 0)
+                .map(traffic -> "the " + traffic.kind() + " queue holds " + Spans.size(traffic.waitingBytes())
+                        + " and has just dropped " + traffic.refused() + " messages")
+                .toList();
+        String limits = " If bursts fill a queue, raise "
+                + patient.file("annulus.transport").place("peer.queue.bytes")
+                + "; total.bytes and peer.queue.messages limit it too.";
+        return Fault.warning(
+                peer + ": " + Stream.concat(roundTrip, drops.stream()).collect(Collectors.joining("; ")),
+                "Operations that need this peer are slow or fail.",
+                "Check the peer's load with kv:status on that node, and check the network path to it."
+                        + (drops.isEmpty() ? "" : limits));
     }
 
     private static Stream<Fault> losses(Patient patient) {

@@ -26,6 +26,7 @@ import io.annulus.api.cluster.MemberStatus;
 import io.annulus.api.cluster.MemberView;
 import io.annulus.api.cluster.NodeId;
 import io.annulus.api.cluster.NodeSettings;
+import io.annulus.api.net.Network;
 import io.annulus.api.ring.Movement;
 import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.RingState;
@@ -92,6 +93,7 @@ final class FakeNode implements Annulus {
     final FakeKeys keys = new FakeKeys();
     final FakeSettings settings = new FakeSettings();
     final FakeRepairs repairs = new FakeRepairs();
+    Network network;
     boolean hasRing = true;
     AgreedValues agreed = AgreedValues.NONE;
 
@@ -133,6 +135,7 @@ final class FakeNode implements Annulus {
                             keys,
                             storage,
                             access,
+                            network,
                             new ForwardingRuntime(
                                     new SimulatedWorld(1).addNodes(1).get(0)) {
                                 @Override
