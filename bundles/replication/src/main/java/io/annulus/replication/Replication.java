@@ -55,6 +55,7 @@ public final class Replication {
         annulus.connect((keyspace, cause, done) -> new GenerationChange(node, path.generations, keyspace, cause, done)
                 .start(
                         environment.rings(),
+                        path.used,
                         modes.modeOf(keyspace).isPresent()
                                 || Definition.of(node.ring().agreed(), keyspace).isPresent()));
         annulus.connect(new KeyspaceCommands(node, environment.rings()));

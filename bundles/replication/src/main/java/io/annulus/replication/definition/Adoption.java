@@ -8,8 +8,6 @@ import io.annulus.spi.ring.Amendment;
 import io.annulus.spi.ring.Definitions;
 import io.annulus.spi.ring.Generation;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -58,10 +56,7 @@ final class Adoption {
      */
     private static Definition keyspace(Ring ring, String keyspace, List<Terms> used, long timestamp) {
         List<Terms> distinct = used.stream().distinct().toList();
-        Terms common = Collections.max(
-                distinct,
-                Comparator.<Terms>comparingInt(terms -> Collections.frequency(used, terms))
-                        .thenComparingInt(Terms::copies));
+        Terms common = Terms.mostCommon(used).orElseThrow();
         boolean hasOneQuorum = ring.alteredQuorum(keyspace).isPresent()
                 || distinct.stream().allMatch(terms -> terms.quorum(keyspace).equals(common.quorum(keyspace)));
         boolean hasOneBound =

@@ -10,9 +10,12 @@ import io.annulus.support.config.keys.KeyspaceKeys;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -75,6 +78,14 @@ public record Terms(
                 .limit(words.length)
                 .forEach(key -> values.put(key, URLDecoder.decode(words[values.size()], StandardCharsets.UTF_8)));
         return of(values);
+    }
+
+    /** A tie goes to the terms with more replicas. */
+    static Optional<Terms> mostCommon(List<Terms> all) {
+        return all.stream()
+                .distinct()
+                .max(Comparator.<Terms>comparingInt(terms -> Collections.frequency(all, terms))
+                        .thenComparingInt(Terms::copies));
     }
 
     String text() {

@@ -5,12 +5,16 @@ import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.SystemStore;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Retention.Periods;
+import io.annulus.spi.ring.AgreedValues;
 import io.annulus.spi.ring.Definitions;
 import io.annulus.spi.ring.Generation;
 import io.annulus.support.config.HistoryCodec;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,12 +23,14 @@ import org.slf4j.LoggerFactory;
  * values when its files are edited, and the upgrade to feature level 3 adopts them. Owned by the event loop.
  *
  * <p>Value {@code used-definitions} of the system store, in the form of {@link HistoryCodec}, by the names of {@link Definitions}. The terms
- * of a keyspace follow the epoch of its generation and a semicolon.
+ * of a keyspace follow the epoch of its generation and a semicolon. Agreed value {@code reused/KEYSPACE} has the same form. It counts
+ * as used by every node that has used nothing later, because their files may differ when a dropped name is reused.
  */
 public final class UsedDefinitions {
 
     private static final Logger LOG = LoggerFactory.getLogger(UsedDefinitions.class);
     private static final String NAME = "used-definitions";
+    private static final String REUSED = "reused/";
     private static final int RETRY_MILLIS = 10_000;
 
     private final NodeContext node;
@@ -50,11 +56,41 @@ public final class UsedDefinitions {
     /** Empty also if the keyspace has been dropped since. */
     public Optional<Terms> terms(String keyspace) {
         Generation generation = Generation.of(node.ring().agreed(), keyspace);
-        return Optional.ofNullable(used.get(Definitions.KEYSPACE + keyspace))
+        return Stream.concat(
+                        Stream.ofNullable(used.get(Definitions.KEYSPACE + keyspace)),
+                        node.ring().agreed().get(REUSED + keyspace).stream())
                 .map(text -> text.split(";"))
+                .reduce((own, reused) -> Long.parseLong(own[0]) < Long.parseLong(reused[0]) ? reused : own)
                 .filter(parts -> generation.cause() == Generation.Cause.TRUNCATED
                         || !generation.isDropped() && generation.epoch() == Long.parseLong(parts[0]))
                 .map(parts -> Terms.parse(parts[1]));
+    }
+
+    /** Finds what the vote for a new generation must record besides it. The receiver gets the step from a ring to those values. */
+    public void prepareGeneration(
+            String keyspace, Generation.Cause cause, Consumer<Function<Ring, AgreedValues>> receiver) {
+        String name = REUSED + keyspace;
+        if (cause == Generation.Cause.DROPPED) {
+            receiver.accept(ring -> ring.agreed().without(name));
+        } else if (cause == Generation.Cause.TRUNCATED || unagreedRing().isEmpty()) {
+            receiver.accept(Ring::agreed);
+        } else {
+            Poll.start(
+                    node,
+                    "",
+                    any -> true,
+                    answers -> receiver.accept(ring -> commonFile(keyspace, answers)
+                            .filter(any -> !Definitions.areAgreed(ring))
+                            .map(terms -> ring.agreed().with(name, ring.epoch() + 1 + ";" + terms.text()))
+                            .orElse(ring.agreed())));
+        }
+    }
+
+    private static Optional<Terms> commonFile(String keyspace, Poll.Answers answers) {
+        return Terms.mostCommon(answers.all().stream()
+                .flatMap(reply -> Stream.ofNullable(reply.configured().get(Definitions.KEYSPACE + keyspace)))
+                .map(text -> Terms.parse(text).withoutMaxTtl())
+                .toList());
     }
 
     public void remember(String keyspace, Terms terms) {

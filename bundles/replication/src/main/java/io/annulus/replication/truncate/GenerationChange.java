@@ -1,5 +1,7 @@
 package io.annulus.replication.truncate;
 
+import io.annulus.api.Receipt;
+import io.annulus.api.StoreClosedException;
 import io.annulus.api.cluster.NodeId;
 import io.annulus.api.message.ReadReply;
 import io.annulus.api.message.ReplicaStatus;
@@ -10,6 +12,7 @@ import io.annulus.api.ring.RingService;
 import io.annulus.api.runtime.Completion;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Underway;
+import io.annulus.replication.definition.UsedDefinitions;
 import io.annulus.spi.region.Links;
 import io.annulus.spi.ring.AgreedValues;
 import io.annulus.spi.ring.Generation;
@@ -22,6 +25,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** An operator's truncation or drop: has the ring begin a generation, and waits until the members that are up follow it. Used once, on the event loop. */
@@ -60,8 +64,19 @@ public final class GenerationChange extends Underway {
     }
 
     /** @param isKnown whether this node has ever served the keyspace */
-    public void start(RingService rings, boolean isKnown) {
-        rings.agree(ring -> next(ring, isKnown), Completions.then(completion, ring -> {
+    public void start(RingService rings, UsedDefinitions used, boolean isKnown) {
+        used.prepareGeneration(
+                keyspace,
+                cause,
+                values -> vote(rings, ring -> next(ring, isKnown).addTo(values.apply(ring), keyspace)));
+    }
+
+    private void vote(RingService rings, Function<Ring, AgreedValues> change) {
+        if (node.isClosed()) {
+            completion.onFailure(new StoreClosedException("The node is stopping.", Receipt.none(0)));
+            return;
+        }
+        rings.agree(change, Completions.then(completion, ring -> {
             behind.addAll(ring.members());
             endNanos = node.now() + PATIENCE_NANOS;
             node.begin(this);
@@ -76,7 +91,7 @@ public final class GenerationChange extends Underway {
         }
     }
 
-    private AgreedValues next(Ring ring, boolean isKnown) {
+    private Generation next(Ring ring, boolean isKnown) {
         before = Generation.of(ring.agreed(), keyspace);
         List<Links.Link> links = new Links(ring.agreed()).of(keyspace);
         refuseIf(!isKnown && before.epoch() == 0, "does not exist on this node", "kv:keyspaces lists the keyspaces.");
@@ -93,7 +108,7 @@ public final class GenerationChange extends Underway {
                 ring.movement().isPresent(),
                 "is being moved by a topology change",
                 "Wait until kv:jobs shows its end.");
-        return new Generation(ring.epoch() + 1, node.time().estimateMillis(), cause).addTo(ring.agreed(), keyspace);
+        return new Generation(ring.epoch() + 1, node.time().estimateMillis(), cause);
     }
 
     private void refuseIf(boolean isRefused, String why, String advice) {

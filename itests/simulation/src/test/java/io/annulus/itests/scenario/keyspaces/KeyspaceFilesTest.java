@@ -201,6 +201,29 @@ class KeyspaceFilesTest {
         assertEquals(List.of(), withProblems(nodes));
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void belowLevelThreeAReusedNameTakesTheMostCommonFile(boolean isAway) {
+        nodes = ringWith(FeatureLevel.SECOND, TombstoneConfig.defaults(), 0, ONE, ONE, ONE);
+        edit(nodes, THREE, 1, 2);
+        if (isAway) {
+            nodes.node(3).kill();
+        }
+        nodes.await(nodes.annulus(1).dropKeyspace(NAME));
+        nodes.await(nodes.annulus(isAway ? 1 : 3).reuseKeyspace(NAME));
+        if (isAway) {
+            nodes.await(nodes.annulus(1).truncate(NAME));
+            nodes.node(3).restart();
+            awaitReady(nodes);
+        }
+
+        awaitCopies(3);
+        nodes.seconds(1);
+        putAll(nodes, 3);
+        assertAllPresent(nodes);
+        assertEquals(List.of(3), withProblems(nodes));
+    }
+
     @Test
     void aSoleMemberOnACopySaysHowToApplyAnEdit() {
         nodes = ringWith("copies=1");
