@@ -33,12 +33,14 @@ public final class LinkChanges {
     private static final String RECHECKED = "rechecked/";
     private static final String LOSS_ACCEPTED = "loss-accepted/";
     private static final long CLOCK_MARGIN_MILLIS = 5_000;
+    private static final long JUST_TRUNCATED_MILLIS = 600_000;
 
     /**
      * A request to add or change a link.
      *
      * @param linearizable those of its keyspaces that are linearizable
      * @param empty those that are known to be empty
+     * @param onlyLeases those of the others that hold nothing but leases
      * @param purgedMillis by keyspace, the latest known time of purge of any region, which a wrong clock may have put ahead
      */
     public record Addition(
@@ -47,7 +49,16 @@ public final class LinkChanges {
             boolean acceptsOldData,
             Set<String> linearizable,
             Set<String> empty,
-            ToLongFunction<String> purgedMillis) {}
+            Set<String> onlyLeases,
+            ToLongFunction<String> purgedMillis) {
+
+        /** Whether the link turns a linearizable keyspace of this region into a copy. */
+        public boolean becomesCopy(AgreedValues agreed, String keyspace) {
+            return linearizable.contains(keyspace)
+                    && !link.directionOf(keyspace).sends()
+                    && new Links(agreed).homeOf(keyspace).isEmpty();
+        }
+    }
 
     private LinkChanges() {}
 
@@ -99,11 +110,15 @@ public final class LinkChanges {
                         ring.epoch() + " " + nowMillis + " "
                                 + addition.purgedMillis().applyAsLong(keyspace));
             }
-            agreed = addition.empty().contains(keyspace)
-                    ? agreed.with(EMPTY + keyspace, Long.toString(nowMillis))
-                    : agreed;
+            boolean isEmpty = addition.empty().contains(keyspace);
+            if (truncatesAgain(ring, addition, keyspace, nowMillis)) {
+                agreed =
+                        new Generation(ring.epoch() + 1, nowMillis, Generation.Cause.TRUNCATED).addTo(agreed, keyspace);
+                isEmpty = true;
+            }
+            agreed = isEmpty ? agreed.with(EMPTY + keyspace, Long.toString(nowMillis)) : agreed;
             if (addition.linearizable().contains(keyspace)) {
-                agreed = withHome(agreed, addition, keyspace, ring.featureLevel());
+                agreed = withHome(agreed, link, keyspace, isEmpty, ring.featureLevel());
                 boolean isHome = link.directionOf(keyspace).sends() && ring.featureLevel() >= FeatureLevel.THIRD;
                 agreed = isHome ? Homes.withId(agreed, keyspace, newId) : agreed;
             }
@@ -111,6 +126,20 @@ public final class LinkChanges {
         return old.map(known -> new Link(link, known.id(), known.syncs() + 1, known.isPaused()))
                 .orElse(new Link(link, newId, 0, false))
                 .addTo(agreed, addition.ownName());
+    }
+
+    /**
+     * A singleton takes its lease again right after a truncation, so the operator would never find the keyspace empty. Without a recent
+     * truncation, the leases may be what the keyspace is for.
+     */
+    private static boolean truncatesAgain(Ring ring, Addition addition, String keyspace, long nowMillis) {
+        Generation last = Generation.of(ring.agreed(), keyspace);
+        return addition.onlyLeases().contains(keyspace)
+                && addition.becomesCopy(ring.agreed(), keyspace)
+                && last.epoch() != 0
+                && Math.abs(nowMillis - last.millis()) < JUST_TRUNCATED_MILLIS
+                && ring.movement().isEmpty()
+                && new Links(ring.agreed()).of(keyspace).isEmpty();
     }
 
     /** Whether an operator has accepted that the deletes up to a time of purge may be undone. */
@@ -210,8 +239,8 @@ public final class LinkChanges {
         return agreed;
     }
 
-    private static AgreedValues withHome(AgreedValues agreed, Addition addition, String keyspace, int featureLevel) {
-        RegionLink link = addition.link();
+    private static AgreedValues withHome(
+            AgreedValues agreed, RegionLink link, String keyspace, boolean isEmpty, int featureLevel) {
         Optional<String> home = new Links(agreed).homeOf(keyspace);
         String what = "Keyspace '" + keyspace + "' is linearizable";
         refuseIf(
@@ -229,9 +258,9 @@ public final class LinkChanges {
             return agreed;
         }
         refuseIf(
-                !addition.empty().contains(keyspace),
+                !isEmpty,
                 what + ", and has data or other links here",
-                "Truncate it before it becomes a copy.");
+                "Truncate it before it becomes a copy, and stop the clients that write to it here.");
         AgreedValues copy = Links.withHome(Homes.withoutPast(agreed, keyspace), keyspace, link.region());
         return featureLevel < FeatureLevel.THIRD ? copy : Homes.withBallotEpoch(copy, keyspace, 0);
     }

@@ -132,7 +132,13 @@ final class RegionService implements Regions {
                     .filter(name -> keyspaces.get(name).settings().linearizable())
                     .collect(Collectors.toSet());
             LinkChanges.Addition addition = new LinkChanges.Addition(
-                    ownName, link, acceptsOldData, linearizable, new HashSet<>(), node::latestPurgeMillis);
+                    ownName,
+                    link,
+                    acceptsOldData,
+                    linearizable,
+                    new HashSet<>(),
+                    new HashSet<>(),
+                    node::latestPurgeMillis);
             Links links = new Links(local.agreed());
             keyspaces.keySet().removeIf(name -> !links.of(name).isEmpty());
             findEmpty(keyspaces.values().iterator(), addition, done);
@@ -221,11 +227,19 @@ final class RegionService implements Regions {
             return;
         }
         LinkedKeyspace keyspace = keyspaces.next();
-        keyspace.isEmpty(Completions.then(done, isEmpty -> {
-            if (isEmpty) {
-                addition.empty().add(keyspace.settings().name());
+        String name = keyspace.settings().name();
+        Function<Set<String>, Completion<Boolean>> addTo = names -> Completions.then(done, belongs -> {
+            if (belongs) {
+                names.add(name);
             }
             findEmpty(keyspaces, addition, done);
+        });
+        keyspace.isEmpty(Completions.then(done, isEmpty -> {
+            if (!isEmpty && addition.becomesCopy(local.agreed(), name)) {
+                keyspace.hasOnlyLeases(addTo.apply(addition.onlyLeases()));
+            } else {
+                addTo.apply(addition.empty()).onResult(isEmpty);
+            }
         }));
     }
 

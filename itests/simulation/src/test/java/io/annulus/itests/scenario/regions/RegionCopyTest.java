@@ -5,6 +5,7 @@ import static io.annulus.itests.scenario.regions.Carts.assertHas;
 import static io.annulus.itests.scenario.regions.Carts.carts;
 import static io.annulus.itests.scenario.regions.Carts.keyWhere;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.api.KeyspaceMode;
 import io.annulus.api.KeyspaceSettings;
@@ -14,6 +15,7 @@ import io.annulus.rig.sim.SimulatedRegion;
 import io.annulus.rig.sim.SimulatedRegions;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -109,6 +111,42 @@ class RegionCopyTest {
 
         assertHas(west.status(east).problem(), STRAY);
         assertEquals(List.of(Set.of(), Set.of("salt")), List.of(east.get(lost), west.get(lost)));
+    }
+
+    @Test
+    void aLeaseThatWasTakenSinceTheTruncationDoesNotHinderACopy() {
+        truncateTheCopyAndTakeALease();
+
+        west.add(west.linkTo(east).with(Direction.RECEIVE));
+
+        west.catchUp(east);
+        assertEquals(Set.of("milk"), west.get("kept"));
+        assertEquals(Optional.empty(), rings.await(west.keyspace(1).leases().holder("singleton")));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aValueOrALeaseLongAfterTheTruncationIsKept(boolean isValue) {
+        truncateTheCopyAndTakeALease();
+        if (isValue) {
+            west.put("own", "salt");
+        } else {
+            rings.seconds(11 * 60);
+        }
+
+        assertHas(
+                west.refusal(west.service().add("west", west.linkTo(east).with(Direction.RECEIVE), false)), "has data");
+        assertTrue(rings.await(west.keyspace(1).leases().holder("singleton")).isPresent());
+    }
+
+    private void truncateTheCopyAndTakeALease() {
+        link(1, true);
+        west.detach(east);
+        rings.await(west.annulus(1).truncate(KEYSPACE));
+        rings.await(west.keyspace(1)
+                        .leases()
+                        .acquire("singleton", "west", Duration.ofSeconds(8), Duration.ofSeconds(20)))
+                .orElseThrow();
     }
 
     private void link(int homeNodes, boolean isLinearizable) {
