@@ -260,6 +260,11 @@ public final class AeronMessenger implements Messenger, Network, AutoCloseable {
     }
 
     @Override
+    public int peerQueueBytes() {
+        return config.peerQueueBytes();
+    }
+
+    @Override
     public boolean send(Endpoint to, Message message) {
         Objects.requireNonNull(to, "to");
         Optional<TransportCounter> refusal =

@@ -43,6 +43,11 @@ public final class MemoryMessenger implements Messenger, Network {
     }
 
     @Override
+    public int peerQueueBytes() {
+        return config.peerQueueBytes();
+    }
+
+    @Override
     public boolean send(Endpoint to, Message message) {
         if (!to.equals(local)) {
             return refuse(TransportCounter.REFUSED_CLOSED);

@@ -35,6 +35,11 @@ public interface Messenger extends Reporting {
         return 1_408;
     }
 
+    /** How many bytes may wait for one peer before {@link #send} refuses. */
+    default int peerQueueBytes() {
+        return 24 << 20;
+    }
+
     /** Names another data directory as the sender of all further messages. */
     default void changeStoreId(long storeId) {
         throw new UnsupportedOperationException(getClass() + " does not support changing the store id.");

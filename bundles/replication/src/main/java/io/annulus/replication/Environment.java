@@ -41,4 +41,12 @@ public record Environment(
         Objects.requireNonNull(dots, "dots");
         Objects.requireNonNull(config, "config");
     }
+
+    /** The smaller of a peer's send queue and the queue of the commit log. */
+    long queueBytes() {
+        return storage.stages().stream()
+                .filter(stage -> stage.name().equals("log.bytes"))
+                .mapToLong(stage -> stage.bound())
+                .reduce(messenger.peerQueueBytes(), Math::min);
+    }
 }

@@ -164,7 +164,8 @@ final class RequestPath {
                 node, storage.system(), used, config.tombstones().periods());
         Retention retention = agreedRetention.retention();
         maintenance = new Maintenance(node);
-        admission = new Admission(node.runtime(), load.maxInFlight(), load.maxInFlightBytes());
+        admission =
+                new Admission(node.runtime(), load.maxInFlight(), load.maxInFlightBytes(), environment.queueBytes());
         clients = new Clients(runtime, admission);
 
         hints = openHints(HintStore.TABLE, config.maxHintHours() * 3_600_000L);

@@ -19,7 +19,7 @@ import org.ops4j.pax.exam.karaf.options.LogLevelOption;
 import org.ops4j.pax.exam.options.extra.VMOption;
 
 /**
- * An unchanged Karaf, unpacked anew for each test class. Pax Exam builds a java command line of its own, so the flags of bin/karaf
+ * A stock Karaf, unpacked anew for each test class. Pax Exam builds a java command line of its own, so the flags of bin/karaf
  * are repeated here; not one of them is ours.
  */
 final class StockKaraf {

@@ -21,10 +21,8 @@ public final class Admission {
 
     private static final long MAX_RETRY_MILLIS = 10_000;
 
-    /** A peer's send queue and the queue of the commit log hold this several times by default, and drop what exceeds them. */
-    private static final long WINDOW_BYTES = 8 << 20;
-
     private final long mostBytes;
+    private final long windowBytes;
     private final Overload overload;
 
     private final AtomicLong used = new AtomicLong();
@@ -42,8 +40,10 @@ public final class Admission {
      *
      * @param mostOperations what the limit may rise to
      * @param mostBytes bytes of keys, values and contexts
+     * @param queueBytes what the smallest queue on the way to a replica's disk holds
      */
-    public Admission(NodeRuntime runtime, int mostOperations, long mostBytes) {
+    public Admission(NodeRuntime runtime, int mostOperations, long mostBytes, long queueBytes) {
+        this.windowBytes = queueBytes / 3;
         this.mostBytes = mostBytes;
         this.overload = new Overload(runtime.loop(), runtime.time(), mostOperations);
     }
@@ -167,7 +167,7 @@ public final class Admission {
 
     /** The bytes of the writes that one consumer may have started, and likewise of the answers that it waits for. */
     public long windowBytes() {
-        return WINDOW_BYTES / Math.max(1, busy.get() / 2);
+        return windowBytes / Math.max(1, busy.get() / 2);
     }
 
     public long mostBytes() {

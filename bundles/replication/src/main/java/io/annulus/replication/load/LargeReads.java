@@ -18,8 +18,7 @@ public final class LargeReads {
 
     public LargeReads(Admission admission) {
         this.admission = admission;
-        this.window =
-                Window.of(() -> (int) Math.min(Integer.MAX_VALUE, 1 + admission.windowBytes() / (1 + expectedBytes())));
+        this.window = Window.of(() -> (int) (1 + admission.windowBytes() / (1 + expectedBytes())));
     }
 
     public void answered(long bytes) {

@@ -84,8 +84,12 @@ public final class Window {
     }
 
     private void letIn() {
-        while (!waiting.isEmpty() && take(waiting.values().iterator().next())) {
-            Runnable next = waiting.keySet().iterator().next();
+        while (!waiting.isEmpty()) {
+            Map.Entry<Runnable, Long> first = waiting.entrySet().iterator().next();
+            if (!take(first.getValue())) {
+                return;
+            }
+            Runnable next = first.getKey();
             waiting.remove(next);
             starting++;
             next.run();

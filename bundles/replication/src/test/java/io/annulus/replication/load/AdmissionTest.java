@@ -21,8 +21,20 @@ final class AdmissionTest {
     }
 
     @Test
+    void theWindowsOfAllConsumersFitIntoTheConfiguredQueue() {
+        for (long queueBytes : new long[] {3 << 10, 3 << 28}) {
+            Admission admission = new Admission(node, 100, 1_000, queueBytes);
+            for (int consumers = 1; consumers <= 50; consumers++) {
+                admission.newShare().enter(1);
+                long all = consumers * admission.windowBytes();
+                assertTrue(all >= queueBytes / 3 && all <= queueBytes, all + " of " + queueBytes);
+            }
+        }
+    }
+
+    @Test
     void operationsAreBoundedByNumberAndByBytes() {
-        Admission admission = new Admission(node, 100, 1_000);
+        Admission admission = new Admission(node, 100, 1_000, 3_000);
         Admission.Share share = admission.newShare();
         assertEquals(100, fill(share, 1));
         share.leave(1);
@@ -30,12 +42,12 @@ final class AdmissionTest {
         assertEquals(2, admission.refused() + 1);
         assertEquals(100, admission.operations());
         assertEquals(100, admission.bytes());
-        assertEquals(9, fill(new Admission(node, 100, 1_000).newShare(), 110));
+        assertEquals(9, fill(new Admission(node, 100, 1_000, 3_000).newShare(), 110));
     }
 
     @Test
     void aGreedyConsumerDoesNotKeepOthersOut() {
-        Admission admission = new Admission(node, 100, 1_000_000);
+        Admission admission = new Admission(node, 100, 1_000_000, 3_000);
         Admission.Share greedy = admission.newShare();
         Admission.Share modest = admission.newShare();
         assertEquals(100, fill(greedy, 1));
@@ -49,7 +61,7 @@ final class AdmissionTest {
 
     @Test
     void aLimitThatNobodySharesIsForOne() {
-        Admission admission = new Admission(node, 100, 1_000_000);
+        Admission admission = new Admission(node, 100, 1_000_000, 3_000);
         Admission.Share gone = admission.newShare();
         assertTrue(gone.enter(1));
         gone.leave(1);

@@ -23,7 +23,7 @@ class QueueingDelayTest {
 
     private final SimulatedWorld world = new SimulatedWorld(1);
     private final SimulatedNode node = world.addNodes(1).get(0);
-    private final Admission admission = new Admission(node, MOST, 1 << 30);
+    private final Admission admission = new Admission(node, MOST, 1 << 30, 3_000);
     private final Admission.Share share = admission.newShare();
     private final Deque<Long> queue = new ArrayDeque<>();
     private final LongSummaryStatistics served = new LongSummaryStatistics();
