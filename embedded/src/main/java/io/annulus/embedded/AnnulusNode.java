@@ -53,7 +53,6 @@ import io.annulus.support.config.History;
 import io.annulus.support.config.NodeHistory;
 import io.annulus.support.config.Values;
 import io.annulus.support.config.keys.BackupKeys;
-import io.annulus.support.config.keys.ClientKeys;
 import io.annulus.support.config.keys.KeyspaceKeys;
 import io.annulus.support.config.keys.MembershipKeys;
 import io.annulus.support.config.keys.NodeKeys;
@@ -144,6 +143,7 @@ public final class AnnulusNode implements AutoCloseable {
         Configuration keys = keysOf(config);
         keys.files().values().forEach(values -> values.validated().doubts().forEach(LOG::warn));
         keys.files().values().forEach(values -> values.risks().forEach(risk -> LOG.warn(risk.text())));
+        NodeLimits.ignoredIn(keys).forEach(LOG::warn);
         AnnulusNode node = new AnnulusNode(keys, time);
         try {
             if (node.runtime.isInMemory()) {
@@ -153,7 +153,6 @@ public final class AnnulusNode implements AutoCloseable {
             }
             config.extras().mergeFunctions().forEach(node.replication::offer);
             config.extras().listeners().forEach(node.replication::listen);
-            keys.instances(ClientKeys.FILE).values().forEach(node.replication::limit);
             keys.instances(KeyspaceKeys.FILE).forEach(node::open);
             node.waits.allow(EDIT_SECONDS, () -> !node.replication.isFollowingFiles());
             return node;

@@ -5,9 +5,11 @@ import io.annulus.spi.memory.MemoryLimit;
 import io.annulus.storage.disk.DiskStorageConfig;
 import io.annulus.support.config.Configuration;
 import io.annulus.support.config.Values;
+import io.annulus.support.config.keys.ClientKeys;
 import io.annulus.support.config.keys.ReplicationKeys;
 import io.annulus.support.config.keys.StorageKeys;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 
 /**
  * The main memory and disk limits of a node. {@link AnnulusConfig#with(String, String)} sets these and all others by key.
@@ -55,6 +57,17 @@ public record NodeLimits(
     /** Returns a copy with other limits on operations in flight. */
     public NodeLimits withInFlight(int operations, long bytes) {
         return new NodeLimits(memtableBytes, blockCacheBytes, reserveBytes, operations, bytes, maxHintBytes);
+    }
+
+    /** A warning for each client limit, because the application is not a bundle. */
+    static Stream<String> ignoredIn(Configuration keys) {
+        return keys.instances(ClientKeys.FILE).values().stream()
+                .flatMap(client -> Stream.of(ClientKeys.OPERATIONS, ClientKeys.BYTES, ClientKeys.PER_SECOND)
+                        .filter(limit -> client.get(limit).longValue() > 0)
+                        .map(client::describe))
+                .map(
+                        limit -> limit + " is ignored, because client limits apply only to bundles in Karaf. Remove it."
+                                + " To limit an embedded node, set max.in.flight or max.in.flight.bytes of annulus.replication.");
     }
 
     /** These, with the limits that a configuration sets. */
