@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,6 +19,17 @@ import org.junit.jupiter.api.io.TempDir;
 /** Metrics, health and snapshots through the API. */
 @Timeout(120)
 class OperatingTest {
+
+    @Test
+    void theBackgroundBudgetIsAMetricWhileThereAreClients(@TempDir Path directory) throws IOException {
+        try (AnnulusNode node = LoneNode.serving(LoneNode.config(directory))) {
+            // The limit ends a second after the last request, which one attempt may miss on a busy machine.
+            assertTrue(IntStream.range(0, 20).anyMatch(attempt -> {
+                increment(node);
+                return node.monitor().metrics().contains("\nannulus_background_budget_bytes_per_second 4194304\n");
+            }));
+        }
+    }
 
     @Test
     void aNodeIsMonitoredAndRestored(@TempDir Path directory) throws IOException {

@@ -181,6 +181,12 @@ public final class Budget {
         return (int) Math.min(wanted, Math.max(LEAST_SLICE_BYTES, bytesPerSecond() / SLICES_PER_SECOND));
     }
 
+    /** The bytes per second that the jobs share, or empty without clients. Asking does not adapt the rate. */
+    public OptionalLong sharedRate() {
+        boolean isLimited = hasClients && nanos.getAsLong() - clientNanos < SECOND;
+        return isLimited ? OptionalLong.of((long) shared.rate) : OptionalLong.empty();
+    }
+
     /** The rate that the jobs share; {@link Long#MAX_VALUE} without clients. */
     private long bytesPerSecond() {
         adapt(nanos.getAsLong());

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * What metrics are made of. Some of it is asked for at once, the rest when a metric wants it.
@@ -38,6 +39,9 @@ public record Figures(
         List<LinkStatus> links,
         Map<String, Long> reported) {
 
+    /** Read in one task, so that a stuck event loop is awaited only once. */
+    private record OnLoop(List<PeerTraffic> peers, OptionalLong budget) {}
+
     public Figures {
         Objects.requireNonNull(annulus, "annulus");
         Objects.requireNonNull(storage, "storage");
@@ -58,14 +62,18 @@ public record Figures(
                 new HashMap<>(runtime.map(node -> node.problems().metrics()).orElse(Map.of()));
         network.flatMap(transport -> transport.pathMtus().values().stream().min(Integer::compare))
                 .ifPresent(least -> reported.put(TransportMetrics.PATH_MTU, (long) least));
+        Optional<OnLoop> onLoop = runtime.map(NodeRuntime::loop)
+                .flatMap(loop -> network.flatMap(transport -> LoopProbe.ask(
+                        loop,
+                        () -> new OnLoop(transport.peers(), loop.background().sharedRate()))));
+        onLoop.ifPresent(read -> read.budget().ifPresent(rate -> reported.put(StorageMetrics.BUDGET, rate)));
         return new Figures(
                 annulus,
                 network.map(Network::clusterName).orElse(""),
                 storage.map(StorageEngine::figures),
                 storage.map(engine -> engine.integrity().quarantined().size()).orElse(0),
                 network.map(Network::counters).orElse(Map.of()),
-                runtime.flatMap(node -> network.flatMap(transport -> LoopProbe.ask(node.loop(), transport::peers)))
-                        .orElse(List.of()),
+                onLoop.map(OnLoop::peers).orElse(List.of()),
                 regions.map(Regions::links).orElse(List.of()),
                 reported);
     }

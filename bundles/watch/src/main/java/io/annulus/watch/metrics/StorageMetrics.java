@@ -15,6 +15,8 @@ import java.util.stream.Stream;
 /** What the node keeps, and what that costs. */
 final class StorageMetrics {
 
+    static final String BUDGET = "background.budget.bytes.per.second";
+
     static final List<Metric> ALL = List.of(
             gauge(
                     "annulus_storage_open",
@@ -32,6 +34,10 @@ final class StorageMetrics {
                             Sample.of(storage.disk().obsolete(), "kind", "obsolete"),
                             Sample.of(storage.disk().log(), "kind", "log"),
                             Sample.of(storage.disk().snapshots(), "kind", "snapshots")))),
+            gauge(
+                    "annulus_background_budget_bytes_per_second",
+                    "Rate that background jobs may share. Absent without clients, when there is no limit.",
+                    Metric.reported(BUDGET)),
             gauge("annulus_disk_slow", "1 while the disk is slow or hung.", Metric.reported("disk.slow")),
             gauge(
                     "annulus_disk_probe_seconds",

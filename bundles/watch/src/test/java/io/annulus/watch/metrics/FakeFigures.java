@@ -61,6 +61,7 @@ public final class FakeFigures {
                                 "backup.failed",
                                 "backup.incomplete",
                                 "backup.overdue",
+                                StorageMetrics.BUDGET,
                                 "disk.slow",
                                 "disk.probe.millis",
                                 "path.mtu.bytes",
