@@ -46,6 +46,7 @@ import io.annulus.runtime.system.RunningJvm;
 import io.annulus.runtime.system.SystemRuntime;
 import io.annulus.storage.disk.DiskNames;
 import io.annulus.storage.disk.DiskStorage;
+import io.annulus.storage.disk.DiskStorageConfig;
 import io.annulus.storage.disk.StorageCode;
 import io.annulus.support.config.ConfigFile;
 import io.annulus.support.config.Configuration;
@@ -224,10 +225,12 @@ public final class AnnulusNode implements AutoCloseable {
 
     private void wire(AnnulusConfig config, Optional<Keyring> keyring) throws IOException {
         NodeSettings settings = identity();
-        DiskStorage storage = DiskStorage.open(
-                config.limits().storage(keys.values(StorageKeys.FILE), settings.dataDirectory()),
-                settings.node(),
-                runtime.loop());
+        DiskStorageConfig disk = config.limits().storage(keys.values(StorageKeys.FILE), settings.dataDirectory());
+        LOG.info(
+                "Storage uses read.threads = {} and compaction.threads = {}.",
+                disk.readThreads(),
+                disk.compaction().threads());
+        DiskStorage storage = DiskStorage.open(disk, settings.node(), runtime.loop());
         parts.push(storage);
         History history = NodeHistory.read(storage.system()::read);
         Values transport = history.keep(keys.values(TransportKeys.FILE), TransportKeys.CLUSTER_NAME);

@@ -27,6 +27,13 @@ class StartLogTest {
         assertFalse(log.contains("operations = "), log);
     }
 
+    @Test
+    void theStorageThreadsAreLogged() throws IOException {
+        String log = logOf(LoneNode.config(directory).with("compaction.threads", "5"));
+
+        assertTrue(log.matches("(?s).*read.threads = [0-9]+ and compaction.threads = 5.*"), log);
+    }
+
     private static String logOf(AnnulusConfig config) {
         PrintStream original = System.err;
         ByteArrayOutputStream log = new ByteArrayOutputStream();
