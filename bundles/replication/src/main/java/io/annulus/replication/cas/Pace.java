@@ -9,15 +9,15 @@ final class Pace {
     private static final Backoff TIMEOUT = new Backoff(250, Votes.PHASE_MILLIS);
     private static final Backoff PAUSE = new Backoff(1, 64);
 
-    private final PhaseTimes accepts;
+    private final PhaseTimes recent;
     private int failures;
     private int queueings;
     private int prepareTimeouts;
     private long turnWaitMillis;
     private long callMillis;
 
-    Pace(PhaseTimes accepts) {
-        this.accepts = accepts;
+    Pace(PhaseTimes recent) {
+        this.recent = recent;
     }
 
     /** The rounds that have failed since the last decision. */
@@ -38,11 +38,19 @@ final class Pace {
     }
 
     private long timeoutMillis(int timeouts) {
-        return Math.max(accepts.timeoutMillis(), TIMEOUT.millis(timeouts));
+        return Math.max(recent.timeoutMillis(), TIMEOUT.millis(timeouts));
     }
 
-    void accepted(long afterMillis) {
-        accepts.took(afterMillis);
+    /** Not for prepares, which also wait for other nodes' turns. */
+    void granted(boolean isRead, long afterMillis) {
+        recent.took(isRead, afterMillis);
+    }
+
+    /** When all phases time out, none would show how long they take. Only a key's first counts, so it takes several keys to lengthen the timeouts. */
+    void timedOut(boolean isRead) {
+        if (failures == 0) {
+            recent.took(isRead, timeoutMillis(0));
+        }
     }
 
     /** A generous estimate for the next round. */

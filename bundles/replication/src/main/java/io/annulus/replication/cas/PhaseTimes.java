@@ -7,14 +7,21 @@ final class PhaseTimes {
     private static final int WEIGHT = 8;
     private static final int MARGIN = 4;
 
-    private double meanMillis;
+    private double readMillis;
+    private double syncedMillis;
 
-    /** Only accepts count. Reads need no sync, and prepares also wait for other nodes' turns. */
-    void took(long millis) {
-        meanMillis += (millis - meanMillis) / WEIGHT;
+    /** Reads need no sync, so they have a mean of their own. */
+    void took(boolean isRead, long millis) {
+        if (isRead) {
+            readMillis += (millis - readMillis) / WEIGHT;
+        } else {
+            syncedMillis += (millis - syncedMillis) / WEIGHT;
+            // Without reads, nothing else would end the effect of slow ones.
+            readMillis = Math.min(readMillis, readMillis + (millis - readMillis) / WEIGHT);
+        }
     }
 
     long timeoutMillis() {
-        return Math.min(Votes.PHASE_MILLIS, (long) (MARGIN * meanMillis));
+        return Math.min(Votes.PHASE_MILLIS, (long) (MARGIN * Math.max(readMillis, syncedMillis)));
     }
 }

@@ -84,7 +84,7 @@ final class Proposer extends Underway {
     }
 
     /** What all proposers of a node use. */
-    record Shared(VoteRecords records, Ballots ballots, PhaseTimes accepts) {}
+    record Shared(VoteRecords records, Ballots ballots, PhaseTimes times) {}
 
     private final NodeContext node;
     private final VoteRecords records;
@@ -118,7 +118,7 @@ final class Proposer extends Underway {
         this.node = node;
         this.records = shared.records();
         this.ballots = shared.ballots();
-        this.pace = new Pace(shared.accepts());
+        this.pace = new Pace(shared.times());
         this.keyspace = keyspace;
         this.key = key;
         this.token = Token.of(key);
@@ -351,11 +351,7 @@ final class Proposer extends Underway {
             } else {
                 state = state.to(State.PROPOSING);
                 AcceptorState proposal = new AcceptorState(ballot, ballot, shortage.propose(batch, stored, ballot));
-                long askedNanos = node.now();
-                ask(records.format().encode(proposal), states -> {
-                    pace.accepted(node.millisSince(askedNanos));
-                    finish();
-                });
+                ask(records.format().encode(proposal), states -> finish());
             }
         }
     }
@@ -366,10 +362,16 @@ final class Proposer extends Underway {
 
     /** Promises say nothing about the owners of another ring, so a round does not outlast its ring. */
     private void ask(byte[] record, long timeoutMillis, Consumer<List<AcceptorState>> granted, Runnable failed) {
+        long askedNanos = node.now();
         Phase next = new Phase(node, this, placement, records, ended -> {
             ballots.saw(ended.highestRefusal());
             if (ended.states().isEmpty()) {
                 shortage.onFailed(ended, batch);
+                if (node.millisSince(askedNanos) >= timeoutMillis) {
+                    pace.timedOut(record.length == 0);
+                }
+            } else if (state != State.PREPARING) {
+                pace.granted(record.length == 0, node.millisSince(askedNanos));
             }
 
             // A proposal was built with a confirmed time if it needed one.

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.annulus.api.Keyspace;
 import io.annulus.api.KeyspaceMode;
 import io.annulus.api.KeyspaceSettings;
+import io.annulus.api.ReadOptions;
 import io.annulus.api.WriteOptions;
 import io.annulus.api.message.Message;
 import io.annulus.api.message.TrafficKind;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -41,6 +43,11 @@ final class ShortOfCpuTest {
 
     /** The CPU time of each request that a node receives. */
     private Duration cost = Duration.ZERO;
+
+    /** How long each request of consensus waits for its node. */
+    private Duration delay = Duration.ZERO;
+
+    private int ballots;
 
     @ParameterizedTest
     @ValueSource(strings = {"causal", "lww", "linearizable"})
@@ -83,6 +90,27 @@ final class ShortOfCpuTest {
         write(keyspace, WriteOptions.defaults().withTimeoutMillis(500), 1_000, 5);
         awaitEnds();
         assertEquals(Map.of(REJECTED, 5), ends);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void consensusRepeatsFewRoundsWhenAllOwnersBecomeSlowAtOnce(boolean writes) {
+        Keyspace keyspace = start("linearizable");
+        delay = Duration.ofMillis(600);
+        List<CompletionStage<?>> calls = new ArrayList<>();
+
+        for (int i = 0; i < 100; i++) {
+            byte[] key = ("key" + i).getBytes(UTF_8);
+            calls.add(
+                    writes
+                            ? keyspace.put(key, key, WriteOptions.defaults().withTimeoutMillis(5_000))
+                            : keyspace.get(key, ReadOptions.defaults().withTimeoutMillis(5_000)));
+            nodes.world.runFor(Duration.ofMillis(20));
+        }
+
+        calls.forEach(nodes::await);
+        int repeated = ballots / 3 - calls.size() * (writes ? 2 : 1);
+        assertTrue(repeated < 40, repeated + " phases were repeated");
     }
 
     /** Starts three owners, and returns the keyspace of the first. */
@@ -141,7 +169,10 @@ final class ShortOfCpuTest {
         @Override
         protected void received(Sender from, Message message, MessageHandler handler) {
             Verb verb = message.verb();
-            if (cost.isZero()
+            if (verb == Verb.BALLOT_REQUEST && !delay.isZero()) {
+                ballots++;
+                node.loop().schedule(delay.toNanos(), () -> handler.onMessage(from, message));
+            } else if (cost.isZero()
                     || verb.traffic() != TrafficKind.REQUEST
                     || verb.name().endsWith("REPLY")) {
                 handler.onMessage(from, message);
