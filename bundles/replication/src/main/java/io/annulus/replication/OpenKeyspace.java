@@ -201,8 +201,8 @@ final class OpenKeyspace {
         Terms filed = lacksMaxTtl || isOccupied() ? own.terms().withoutMaxTtl() : own.terms();
         return means.path()
                 .used
-                .terms(name)
-                .filter(used -> means.path().used.binds() && used.mode().equals(mode))
+                .terms(name, mode::equals)
+                .filter(used -> means.path().used.binds())
                 .orElseGet(() -> filed.withMode(mode));
     }
 

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -54,12 +55,13 @@ public final class UsedDefinitions {
     }
 
     /** Empty also if the keyspace has been dropped since. */
-    public Optional<Terms> terms(String keyspace) {
+    public Optional<Terms> terms(String keyspace, Predicate<String> modes) {
         Generation generation = Generation.of(node.ring().agreed(), keyspace);
         return Stream.concat(
                         Stream.ofNullable(used.get(Definitions.KEYSPACE + keyspace)),
                         node.ring().agreed().get(REUSED + keyspace).stream())
                 .map(text -> text.split(";"))
+                .filter(parts -> modes.test(Terms.parse(parts[1]).mode()))
                 .reduce((own, reused) -> Long.parseLong(own[0]) < Long.parseLong(reused[0]) ? reused : own)
                 .filter(parts -> generation.cause() == Generation.Cause.TRUNCATED
                         || !generation.isDropped() && generation.epoch() == Long.parseLong(parts[0]))
@@ -120,7 +122,7 @@ public final class UsedDefinitions {
         periods().ifPresent(periods -> texts.put(Definitions.RETENTION, RetentionSchedule.text(periods)));
         used.keySet().stream()
                 .filter(name -> name.startsWith(Definitions.KEYSPACE))
-                .forEach(name -> terms(name.substring(Definitions.KEYSPACE.length()))
+                .forEach(name -> terms(name.substring(Definitions.KEYSPACE.length()), any -> true)
                         .ifPresent(terms -> texts.put(name, terms.text())));
         return texts;
     }

@@ -225,6 +225,23 @@ class KeyspaceFilesTest {
     }
 
     @Test
+    void aNodeWhoseModeIsCorrectedAfterAReuseTakesTheQuorumOfTheOthers() {
+        nodes = ringWith(FeatureLevel.SECOND, TombstoneConfig.defaults(), 0, CAUSAL, CAUSAL, CAUSAL);
+        nodes.await(nodes.annulus(1).dropKeyspace(NAME));
+        edit(nodes, THREE, 1, 2);
+        nodes.await(nodes.annulus(1).reuseKeyspace(NAME));
+        assertEquals(
+                Optional.of(nodes.ring(1).epoch() + ";linearizable 3 2 2  false 0"),
+                nodes.ring(1).agreed().get("reused/jobs"),
+                "frozen in format 10");
+
+        edit(nodes, ONE, 3);
+
+        nodes.until(() -> nodes.keyspace(3).settings().linearizable());
+        awaitCopies(3);
+    }
+
+    @Test
     void aSoleMemberOnACopySaysHowToApplyAnEdit() {
         nodes = ringWith("copies=1");
         nodes.seconds(3);
