@@ -35,11 +35,6 @@ public interface LinkedKeyspace {
     /** Whether a quorum has no record of the keyspace, not even a tombstone. */
     void isEmpty(Completion<Boolean> completion);
 
-    /** Whether a quorum has no record of the keyspace apart from those under the reserved keys of leases. */
-    default void hasOnlyLeases(Completion<Boolean> completion) {
-        isEmpty(completion);
-    }
-
     /** The joined record of some owners. */
     void read(byte[] key, ReadOptions replicas, Completion<Optional<byte[]>> completion);
 

@@ -9,6 +9,8 @@ import io.annulus.spi.region.Links;
 import io.annulus.spi.region.Links.Link;
 import io.annulus.spi.ring.AgreedValues;
 import io.annulus.spi.ring.Generation;
+import io.annulus.support.region.NextHome;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.ToLongFunction;
@@ -33,14 +35,12 @@ public final class LinkChanges {
     private static final String RECHECKED = "rechecked/";
     private static final String LOSS_ACCEPTED = "loss-accepted/";
     private static final long CLOCK_MARGIN_MILLIS = 5_000;
-    private static final long JUST_TRUNCATED_MILLIS = 600_000;
 
     /**
      * A request to add or change a link.
      *
      * @param linearizable those of its keyspaces that are linearizable
      * @param empty those that are known to be empty
-     * @param onlyLeases those of the others that hold nothing but leases
      * @param purgedMillis by keyspace, the latest known time of purge of any region, which a wrong clock may have put ahead
      */
     public record Addition(
@@ -49,16 +49,7 @@ public final class LinkChanges {
             boolean acceptsOldData,
             Set<String> linearizable,
             Set<String> empty,
-            Set<String> onlyLeases,
-            ToLongFunction<String> purgedMillis) {
-
-        /** Whether the link turns a linearizable keyspace of this region into a copy. */
-        public boolean becomesCopy(AgreedValues agreed, String keyspace) {
-            return linearizable.contains(keyspace)
-                    && !link.directionOf(keyspace).sends()
-                    && new Links(agreed).homeOf(keyspace).isEmpty();
-        }
-    }
+            ToLongFunction<String> purgedMillis) {}
 
     private LinkChanges() {}
 
@@ -110,15 +101,11 @@ public final class LinkChanges {
                         ring.epoch() + " " + nowMillis + " "
                                 + addition.purgedMillis().applyAsLong(keyspace));
             }
-            boolean isEmpty = addition.empty().contains(keyspace);
-            if (truncatesAgain(ring, addition, keyspace, nowMillis)) {
-                agreed =
-                        new Generation(ring.epoch() + 1, nowMillis, Generation.Cause.TRUNCATED).addTo(agreed, keyspace);
-                isEmpty = true;
-            }
-            agreed = isEmpty ? agreed.with(EMPTY + keyspace, Long.toString(nowMillis)) : agreed;
+            agreed = addition.empty().contains(keyspace)
+                    ? agreed.with(EMPTY + keyspace, Long.toString(nowMillis))
+                    : agreed;
             if (addition.linearizable().contains(keyspace)) {
-                agreed = withHome(agreed, link, keyspace, isEmpty, ring.featureLevel());
+                agreed = withHome(NextHome.withdrawn(agreed, keyspace), addition, keyspace, ring.featureLevel());
                 boolean isHome = link.directionOf(keyspace).sends() && ring.featureLevel() >= FeatureLevel.THIRD;
                 agreed = isHome ? Homes.withId(agreed, keyspace, newId) : agreed;
             }
@@ -128,18 +115,30 @@ public final class LinkChanges {
                 .addTo(agreed, addition.ownName());
     }
 
-    /**
-     * A singleton takes its lease again right after a truncation, so the operator would never find the keyspace empty. Without a recent
-     * truncation, the leases may be what the keyspace is for.
-     */
-    private static boolean truncatesAgain(Ring ring, Addition addition, String keyspace, long nowMillis) {
-        Generation last = Generation.of(ring.agreed(), keyspace);
-        return addition.onlyLeases().contains(keyspace)
-                && addition.becomesCopy(ring.agreed(), keyspace)
-                && last.epoch() != 0
-                && Math.abs(nowMillis - last.millis()) < JUST_TRUNCATED_MILLIS
-                && ring.movement().isEmpty()
-                && new Links(ring.agreed()).of(keyspace).isEmpty();
+    /** The keyspaces that cannot become copies because they were written to right after their truncation. */
+    public static List<String> refilled(AgreedValues agreed, Addition addition, long nowMillis) {
+        Links links = new Links(agreed);
+        return addition.linearizable().stream()
+                .filter(keyspace -> !addition.link().directionOf(keyspace).sends()
+                        && !addition.empty().contains(keyspace)
+                        && links.homeOf(keyspace).isEmpty()
+                        && links.of(keyspace).isEmpty()
+                        && NextHome.wasJustTruncated(agreed, keyspace, nowMillis))
+                .sorted()
+                .toList();
+    }
+
+    /** Has the next truncation of each {@linkplain #refilled refilled} keyspace make it a copy. */
+    public static AgreedValues withNextHomes(Ring ring, Addition addition, long nowMillis) {
+        AgreedValues agreed = ring.agreed();
+        for (String keyspace : refilled(agreed, addition, nowMillis)) {
+            agreed = NextHome.requested(
+                    forNewCopy(agreed, keyspace, ring.featureLevel()),
+                    keyspace,
+                    addition.link().region(),
+                    nowMillis);
+        }
+        return agreed;
     }
 
     /** Whether an operator has accepted that the deletes up to a time of purge may be undone. */
@@ -239,8 +238,8 @@ public final class LinkChanges {
         return agreed;
     }
 
-    private static AgreedValues withHome(
-            AgreedValues agreed, RegionLink link, String keyspace, boolean isEmpty, int featureLevel) {
+    private static AgreedValues withHome(AgreedValues agreed, Addition addition, String keyspace, int featureLevel) {
+        RegionLink link = addition.link();
         Optional<String> home = new Links(agreed).homeOf(keyspace);
         String what = "Keyspace '" + keyspace + "' is linearizable";
         refuseIf(
@@ -258,10 +257,14 @@ public final class LinkChanges {
             return agreed;
         }
         refuseIf(
-                !isEmpty,
+                !addition.empty().contains(keyspace),
                 what + ", and has data or other links here",
-                "Truncate it before it becomes a copy, and stop the clients that write to it here.");
-        AgreedValues copy = Links.withHome(Homes.withoutPast(agreed, keyspace), keyspace, link.region());
+                "Truncate it before it becomes a copy.");
+        return Links.withHome(forNewCopy(agreed, keyspace, featureLevel), keyspace, link.region());
+    }
+
+    private static AgreedValues forNewCopy(AgreedValues agreed, String keyspace, int featureLevel) {
+        AgreedValues copy = Homes.withoutPast(agreed, keyspace);
         return featureLevel < FeatureLevel.THIRD ? copy : Homes.withBallotEpoch(copy, keyspace, 0);
     }
 

@@ -25,6 +25,7 @@ import io.annulus.spi.ring.AgreedValues;
 import io.annulus.spi.version.RecordFormat;
 import io.annulus.support.loop.Completions;
 import io.annulus.support.loop.Steps;
+import io.annulus.support.region.NextHome;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -132,13 +133,7 @@ final class RegionService implements Regions {
                     .filter(name -> keyspaces.get(name).settings().linearizable())
                     .collect(Collectors.toSet());
             LinkChanges.Addition addition = new LinkChanges.Addition(
-                    ownName,
-                    link,
-                    acceptsOldData,
-                    linearizable,
-                    new HashSet<>(),
-                    new HashSet<>(),
-                    node::latestPurgeMillis);
+                    ownName, link, acceptsOldData, linearizable, new HashSet<>(), node::latestPurgeMillis);
             Links links = new Links(local.agreed());
             keyspaces.keySet().removeIf(name -> !links.of(name).isEmpty());
             findEmpty(keyspaces.values().iterator(), addition, done);
@@ -222,25 +217,32 @@ final class RegionService implements Regions {
     private void findEmpty(
             Iterator<LinkedKeyspace> keyspaces, LinkChanges.Addition addition, Completion<RegionLink> done) {
         if (!keyspaces.hasNext()) {
-            long id = local.runtime().random().nextLong() | 1;
-            agree(addition.link(), ring -> LinkChanges.added(ring, addition, id, local.wallMillis()), done);
+            vote(addition, done);
             return;
         }
         LinkedKeyspace keyspace = keyspaces.next();
-        String name = keyspace.settings().name();
-        Function<Set<String>, Completion<Boolean>> addTo = names -> Completions.then(done, belongs -> {
-            if (belongs) {
-                names.add(name);
+        keyspace.isEmpty(Completions.then(done, isEmpty -> {
+            if (isEmpty) {
+                addition.empty().add(keyspace.settings().name());
             }
             findEmpty(keyspaces, addition, done);
-        });
-        keyspace.isEmpty(Completions.then(done, isEmpty -> {
-            if (!isEmpty && addition.becomesCopy(local.agreed(), name)) {
-                keyspace.hasOnlyLeases(addTo.apply(addition.onlyLeases()));
-            } else {
-                addTo.apply(addition.empty()).onResult(isEmpty);
-            }
         }));
+    }
+
+    private void vote(LinkChanges.Addition addition, Completion<RegionLink> done) {
+        long id = local.runtime().random().nextLong() | 1;
+        List<String> refilled = LinkChanges.refilled(local.agreed(), addition, local.wallMillis());
+        if (refilled.isEmpty()) {
+            agree(addition.link(), ring -> LinkChanges.added(ring, addition, id, local.wallMillis()), done);
+            return;
+        }
+        String refusal = "The link was not added, because the linearizable keyspaces " + refilled
+                + " have data again since their truncation, as from a singleton. Truncate them once more within "
+                + NextHome.MINUTES + " minutes, which then makes them read-only copies, and repeat this command.";
+        agree(
+                addition.link(),
+                ring -> LinkChanges.withNextHomes(ring, addition, local.wallMillis()),
+                Completions.then(done, any -> done.onFailure(new IllegalArgumentException(refusal))));
     }
 
     private CompletionStage<RegionLink> change(String region, UnaryOperator<AgreedValues> step) {

@@ -25,7 +25,6 @@ import io.annulus.replication.tombstone.PurgedTimes;
 import io.annulus.spi.consensus.AcceptorState;
 import io.annulus.spi.consensus.KeyBallot;
 import io.annulus.spi.consensus.KeyValue;
-import io.annulus.spi.consensus.LeaseKeys;
 import io.annulus.spi.region.LinkedKeyspace;
 import io.annulus.spi.version.RecordFormat;
 import io.annulus.support.loop.Completions;
@@ -33,7 +32,6 @@ import io.annulus.support.loop.Steps;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 
 /** A keyspace as links use it. Owned by the event loop. */
 public final class HostedKeyspace implements LinkedKeyspace {
@@ -98,21 +96,15 @@ public final class HostedKeyspace implements LinkedKeyspace {
 
     @Override
     public void isEmpty(Completion<Boolean> completion) {
-        hasOnly(key -> false, Cursor.start().keysOnly(), completion);
+        isEmptyFrom(Cursor.start().keysOnly(), completion);
     }
 
-    @Override
-    public void hasOnlyLeases(Completion<Boolean> completion) {
-        hasOnly(LeaseKeys::isReserved, Cursor.start().keysOnly(), completion);
-    }
-
-    private void hasOnly(Predicate<byte[]> keys, Cursor cursor, Completion<Boolean> completion) {
+    private void isEmptyFrom(Cursor cursor, Completion<Boolean> completion) {
         Completion<Chunk<PageScan.Scanned>> scanned = Completions.then(completion, page -> {
-            boolean matches = page.items().stream().map(PageScan.Scanned::key).allMatch(keys);
-            if (matches && page.next().isPresent()) {
-                hasOnly(keys, page.next().get(), completion);
+            if (page.items().isEmpty() && page.next().isPresent()) {
+                isEmptyFrom(page.next().get(), completion);
             } else {
-                completion.onResult(matches);
+                completion.onResult(page.items().isEmpty());
             }
         });
         try {

@@ -19,6 +19,7 @@ import io.annulus.spi.ring.Generation;
 import io.annulus.spi.scan.OutlineRequest;
 import io.annulus.support.loop.Completions;
 import io.annulus.support.loop.Steps;
+import io.annulus.support.region.NextHome;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -68,7 +69,7 @@ public final class GenerationChange extends Underway {
         used.prepareGeneration(
                 keyspace,
                 cause,
-                values -> vote(rings, ring -> next(ring, isKnown).addTo(values.apply(ring), keyspace)));
+                values -> vote(rings, ring -> NextHome.begin(next(ring, isKnown), values.apply(ring), keyspace)));
     }
 
     private void vote(RingService rings, Function<Ring, AgreedValues> change) {

@@ -5,17 +5,16 @@ import static io.annulus.itests.scenario.regions.Carts.assertHas;
 import static io.annulus.itests.scenario.regions.Carts.carts;
 import static io.annulus.itests.scenario.regions.Carts.keyWhere;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.api.KeyspaceMode;
 import io.annulus.api.KeyspaceSettings;
+import io.annulus.api.region.RegionLink;
 import io.annulus.api.region.RegionLink.Direction;
 import io.annulus.api.ring.RingChange;
 import io.annulus.rig.sim.SimulatedRegion;
 import io.annulus.rig.sim.SimulatedRegions;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -114,39 +113,25 @@ class RegionCopyTest {
     }
 
     @Test
-    void aLeaseThatWasTakenSinceTheTruncationDoesNotHinderACopy() {
-        truncateTheCopyAndTakeALease();
-
-        west.add(west.linkTo(east).with(Direction.RECEIVE));
-
-        west.catchUp(east);
-        assertEquals(Set.of("milk"), west.get("kept"));
-        assertEquals(Optional.empty(), rings.await(west.keyspace(1).leases().holder("singleton")));
-    }
-
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void aValueOrALeaseLongAfterTheTruncationIsKept(boolean isValue) {
-        truncateTheCopyAndTakeALease();
-        if (isValue) {
-            west.put("own", "salt");
-        } else {
-            rings.seconds(11 * 60);
-        }
-
-        assertHas(
-                west.refusal(west.service().add("west", west.linkTo(east).with(Direction.RECEIVE), false)), "has data");
-        assertTrue(rings.await(west.keyspace(1).leases().holder("singleton")).isPresent());
-    }
-
-    private void truncateTheCopyAndTakeALease() {
+    void aKeyspaceThatClientsKeepWritingBecomesACopyWithItsSecondTruncation() {
         link(1, true);
         west.detach(east);
+        RegionLink copy = west.linkTo(east).with(Direction.RECEIVE);
         rings.await(west.annulus(1).truncate(KEYSPACE));
-        rings.await(west.keyspace(1)
-                        .leases()
-                        .acquire("singleton", "west", Duration.ofSeconds(8), Duration.ofSeconds(20)))
-                .orElseThrow();
+        west.put("own", "salt");
+        assertHas(west.refusal(west.service().add("west", copy, false)), "Truncate them once more");
+        assertEquals(Set.of("salt"), west.get("own"));
+
+        rings.await(west.annulus(1).truncate(KEYSPACE));
+
+        assertHas(west.refusal(west.keyspace(1).put(new byte[1], new byte[1])), "east");
+        west.add(copy);
+        west.catchUp(east);
+        assertEquals(List.of(Set.of(), Set.of("milk")), List.of(west.get("own"), west.get("kept")));
+        west.detach(east);
+        rings.await(west.annulus(1).truncate(KEYSPACE));
+        west.put("own", "tea");
+        assertEquals(Set.of("tea"), west.get("own"));
     }
 
     private void link(int homeNodes, boolean isLinearizable) {
