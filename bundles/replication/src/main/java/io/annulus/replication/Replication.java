@@ -52,12 +52,12 @@ public final class Replication {
         this.annulus = path.annulus;
         this.modes = new KeyspaceModes(environment.storage().system());
         this.histories = new KeyspaceHistories(environment.storage().system(), modes::modeOf, modes::isOfAProgram);
-        annulus.connect((keyspace, cause, done) -> new GenerationChange(node, path.generations, keyspace, cause, done)
-                .start(
-                        environment.rings(),
-                        path.used,
-                        modes.modeOf(keyspace).isPresent()
-                                || Definition.of(node.ring().agreed(), keyspace).isPresent()));
+        annulus.connect((keyspace, cause, done) -> {
+            boolean isKnown = modes.modeOf(keyspace).isPresent()
+                    || Definition.of(node.ring().agreed(), keyspace).isPresent();
+            GenerationChange change = new GenerationChange(node, path.generations, keyspace, cause, done);
+            path.used.prepareGeneration(keyspace, cause, values -> change.start(environment.rings(), values, isKnown));
+        });
         annulus.connect(new KeyspaceCommands(node, environment.rings()));
         histories.recorded().forEach((keyspace, values) -> path.used.inherit(keyspace, Terms.of(values)));
         this.keyspaces = new OpenKeyspaces(environment, path, modes, merges);

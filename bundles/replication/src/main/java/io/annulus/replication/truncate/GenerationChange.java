@@ -12,7 +12,6 @@ import io.annulus.api.ring.RingService;
 import io.annulus.api.runtime.Completion;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Underway;
-import io.annulus.replication.definition.UsedDefinitions;
 import io.annulus.spi.region.Links;
 import io.annulus.spi.ring.AgreedValues;
 import io.annulus.spi.ring.Generation;
@@ -64,19 +63,16 @@ public final class GenerationChange extends Underway {
         this.completion = completion;
     }
 
-    /** @param isKnown whether this node has ever served the keyspace */
-    public void start(RingService rings, UsedDefinitions used, boolean isKnown) {
-        used.prepareGeneration(
-                keyspace,
-                cause,
-                values -> vote(rings, ring -> NextHome.begin(next(ring, isKnown), values.apply(ring), keyspace)));
-    }
-
-    private void vote(RingService rings, Function<Ring, AgreedValues> change) {
+    /**
+     * @param values the agreed values to which the generation is added
+     * @param isKnown whether this node has ever served the keyspace
+     */
+    public void start(RingService rings, Function<Ring, AgreedValues> values, boolean isKnown) {
         if (node.isClosed()) {
             completion.onFailure(new StoreClosedException("The node is stopping.", Receipt.none(0)));
             return;
         }
+        Function<Ring, AgreedValues> change = ring -> NextHome.begin(next(ring, isKnown), values.apply(ring), keyspace);
         rings.agree(change, Completions.then(completion, ring -> {
             behind.addAll(ring.members());
             endNanos = node.now() + PATIENCE_NANOS;
