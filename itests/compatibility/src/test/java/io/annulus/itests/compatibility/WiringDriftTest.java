@@ -50,6 +50,7 @@ class WiringDriftTest {
             "Replication.retuneKeyspace",
             "Replication.closeKeyspace",
             "Replication.newHandle",
+            "Replication.limit",
             "Replication.closeHandle",
             "Replication.isWithdrawn",
             "Replication.listenWithdrawn",
