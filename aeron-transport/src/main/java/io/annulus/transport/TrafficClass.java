@@ -76,6 +76,11 @@ public enum TrafficClass {
         return turnMessages;
     }
 
+    /** The same while messages keep waiting. Bulk does not grow, because it must yield to requests. */
+    public int mostTurnMessages() {
+        return this == REQUEST ? 8 * turnMessages : turnMessages;
+    }
+
     /**
      * The class of a message.
      *

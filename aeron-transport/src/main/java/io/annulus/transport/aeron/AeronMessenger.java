@@ -357,7 +357,7 @@ public final class AeronMessenger implements Messenger, Network, AutoCloseable {
             return 0;
         }
         for (Lane lane : lanes) {
-            work += lane.receive();
+            work += lane.receive(aeron.sockets().turnNanos());
         }
         work += self.deliver(handlers, SELF_BATCH);
         long now = time.nanos();

@@ -39,6 +39,7 @@ final class Lane {
     private static final int TURN_BYTES = 128 << 10;
 
     private final TrafficClass traffic;
+    private final TurnLength turn;
     private final Means means;
     private final Peers peers;
     private final FrameReader reader;
@@ -64,6 +65,7 @@ final class Lane {
 
     Lane(TrafficClass traffic, Means means) {
         this.traffic = traffic;
+        this.turn = new TurnLength(traffic.turnMessages(), traffic.mostTurnMessages());
         this.means = means;
         TransportConfig config = means.config();
         peers = new Peers(traffic, means.outgoing(), config);
@@ -82,14 +84,15 @@ final class Lane {
     }
 
     /** Hands over what has come, and returns 0 only if nothing was consumed. */
-    int receive() {
-        messagesLeft = traffic.turnMessages();
+    int receive(long nowNanos) {
+        messagesLeft = turn.messages();
         bytesLeft = TURN_BYTES;
         int work = 0;
         // Aeron counts fragments, whose length depends on the sender's MTU.
         while (!unread.isEmpty() && messagesLeft > 0 && bytesLeft > 0) {
             work += unread.remove().poll(assembler, messagesLeft) ? 1 : 0;
         }
+        turn.turnEnded(nowNanos, turn.messages() - messagesLeft);
         return work;
     }
 

@@ -131,6 +131,10 @@ final class Sockets implements AutoCloseable {
         }
     }
 
+    long turnNanos() {
+        return turnNanos;
+    }
+
     boolean mayRead() {
         return reads < READS_PER_TURN && readBytes < READ_BYTES_PER_TURN;
     }
