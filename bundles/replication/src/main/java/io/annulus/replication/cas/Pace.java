@@ -41,6 +41,10 @@ final class Pace {
         return Math.max(recent.timeoutMillis(), TIMEOUT.millis(timeouts));
     }
 
+    long usualMillis(boolean isRead) {
+        return recent.usualMillis(isRead);
+    }
+
     /** Not for prepares, which also wait for other nodes' turns. */
     void granted(boolean isRead, long afterMillis) {
         recent.took(isRead, afterMillis);

@@ -83,9 +83,19 @@ final class Phase {
         return isMajority(placement, node::isReachable);
     }
 
-    /** @param mayBeBrief whether one owner's copy of a large value is enough */
-    void start(String keyspace, byte[] key, byte[] record, SpaceClaim claim, boolean mayBeBrief, long timeoutMillis) {
-        source = mayBeBrief && claim == SpaceClaim.ORDINARY ? records.sourceIn(keyspace, placement) : Optional.empty();
+    /**
+     * @param isFrugal whether one owner's copy of a large value is enough, and the owners that keep a moving key are asked first
+     * @param usualMillis before this time, no further owner is asked for lack of a reply
+     */
+    void start(
+            String keyspace,
+            byte[] key,
+            byte[] record,
+            SpaceClaim claim,
+            boolean isFrugal,
+            long usualMillis,
+            long timeoutMillis) {
+        source = isFrugal && claim == SpaceClaim.ORDINARY ? records.sourceIn(keyspace, placement) : Optional.empty();
         beganNanos = node.now();
         deadlineNanos = beganNanos + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
         isRead = record.length == 0;
@@ -116,8 +126,8 @@ final class Phase {
                 asked.add(owner.node());
             }
         };
-        ReadTargets.Spare spare = isRead
-                ? records.targets().spare(placement, source, deadlineNanos - beganNanos)
+        ReadTargets.Spare spare = isRead || isFrugal
+                ? records.targets().spare(placement, source, isRead, deadlineNanos - beganNanos)
                 : ReadTargets.Spare.NONE;
         deferred.addAll(spare.owners());
         for (RingMember owner : placement.writers()) {
@@ -129,7 +139,8 @@ final class Phase {
             askDeferred();
         }
         if (!deferred.isEmpty()) {
-            deferral = node.loop().schedule(spare.afterNanos(), this::askDeferred);
+            long usualNanos = TimeUnit.MILLISECONDS.toNanos(Math.min(usualMillis, timeoutMillis / 2));
+            deferral = node.loop().schedule(Math.max(spare.afterNanos(), usualNanos), this::askDeferred);
         }
         timer = node.after(isMajority(placement, this::mayStillVote) ? timeoutMillis : 0, this::end);
     }

@@ -21,6 +21,11 @@ final class PhaseTimes {
         }
     }
 
+    /** How long a phase usually takes at most. Accepts always ask all owners, so waiting this long for some does not raise it. */
+    long usualMillis(boolean isRead) {
+        return (long) (MARGIN / 2 * (isRead ? Math.min(readMillis, syncedMillis) : syncedMillis));
+    }
+
     long timeoutMillis() {
         return Math.min(Votes.PHASE_MILLIS, (long) (MARGIN * Math.max(readMillis, syncedMillis)));
     }

@@ -381,8 +381,15 @@ final class Proposer extends Underway {
                     .ifPresentOrElse(granted, failed);
         });
         phase = Optional.of(next);
-        boolean mayBeBrief = state != State.PROPOSING && pace.failures() == 0;
-        next.start(keyspace.wireName(), key, record, shortage.claim(), mayBeBrief, timeoutMillis);
+        boolean isFrugal = state != State.PROPOSING && pace.failures() == 0;
+        next.start(
+                keyspace.wireName(),
+                key,
+                record,
+                shortage.claim(),
+                isFrugal,
+                pace.usualMillis(record.length == 0),
+                timeoutMillis);
     }
 
     private void finish() {

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/** Chooses the owners that a linearizable read asks first, by the order and the latency estimates of quorum reads. Owned by the event loop. */
+/** Chooses the owners that a linearizable read or a prepare asks first, by the order and the latency estimates of quorum reads. Owned by the event loop. */
 public final class ReadTargets {
     /** An owner that was not asked for so long is asked in addition, to measure its latency. */
     private static final long IDLE_NANOS = 100_000_000;
@@ -59,12 +59,13 @@ public final class ReadTargets {
      * read into a write.
      *
      * @param source an owner that must be asked
+     * @param isRead false for a prepare, which otherwise asks all owners
      */
-    Spare spare(Placement placement, Optional<RingMember> source, long timeoutNanos) {
+    Spare spare(Placement placement, Optional<RingMember> source, boolean isRead, long timeoutNanos) {
         List<ReplicaSet> sets = placement.replicas().write();
         Predicate<RingMember> stays = owner -> node.isResponsive(owner) && placement.staysWith(owner);
         if (sets.size() == 1 || !Majority.inEach(sets, stays)) {
-            return beyondMajority(placement, source);
+            return isRead ? beyondMajority(placement, source) : Spare.NONE;
         }
         List<RingMember> spare = new ArrayList<>();
         long patience = LONG_PATIENCE_NANOS;

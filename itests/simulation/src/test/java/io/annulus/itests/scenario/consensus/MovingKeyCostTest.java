@@ -10,6 +10,7 @@ import io.annulus.api.message.Verb;
 import io.annulus.rig.sim.RingSetup;
 import io.annulus.rig.sim.SimulatedRing;
 import io.annulus.spi.consensus.BallotRequest;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Reads must stay reads while a new owner lacks their keys, or a join would multiply the load. */
@@ -33,7 +34,31 @@ class MovingKeyCostTest {
         assertEquals(0, writes);
     }
 
-    private void readDuringJoin(RingSetup setup) {
+    @Test
+    void theOwnersThatKeepAKeyPromiseAndAllAccept() {
+        SimulatedRing ring = duringJoin(LinearizableRings.linearizable(4));
+        int moving = (int) IntStream.range(0, KEYS)
+                .mapToObj(i -> ring.await(ring.keyspace(1).put(key(i), VALUE)).receipt())
+                .filter(receipt -> receipt.replicas().size() == 4)
+                .count();
+        ring.seconds(1);
+
+        assertTrue(moving > KEYS / 4, moving + " keys move");
+        assertEquals((2 + 4) * moving + (3 + 3) * (KEYS - moving), writes);
+    }
+
+    @Test
+    void theOtherOwnersPromiseIfOneThatKeepsTheKeyIsSilent() {
+        SimulatedRing ring = duringJoin(LinearizableRings.linearizable(4));
+        ring.node(2).crash();
+
+        ring.each(KEYS, i -> ring.keyspace(1).put(key(i), key(i)));
+
+        assertArrayEquals(
+                key(0), ring.await(ring.keyspace(3).get(key(0))).value().orElseThrow());
+    }
+
+    private SimulatedRing duringJoin(RingSetup setup) {
         SimulatedRing ring = LinearizableRings.formed(setup);
         ring.each(KEYS, i -> ring.keyspace(1).put(key(i), VALUE));
         ring.addSpares(1);
@@ -47,7 +72,11 @@ class MovingKeyCostTest {
             }
             return message.verb() != Verb.COPY_REQUEST;
         });
+        return ring;
+    }
 
+    private void readDuringJoin(RingSetup setup) {
+        SimulatedRing ring = duringJoin(setup);
         for (int i = 0; i < KEYS; i++) {
             assertArrayEquals(
                     VALUE,

@@ -113,6 +113,20 @@ final class ShortOfCpuTest {
         assertTrue(repeated < 40, repeated + " phases were repeated");
     }
 
+    @Test
+    void readsAskNoFurtherOwnerWhileAllAreEquallySlow() {
+        Keyspace keyspace = start("linearizable");
+        delay = Duration.ofMillis(100);
+        nodes.each(50, i -> keyspace.put(new byte[] {(byte) i}, new byte[1]));
+        nodes.seconds(1);
+        nodes.each(50, i -> keyspace.get(new byte[] {(byte) i}));
+        ballots = 0;
+
+        nodes.each(50, i -> keyspace.get(new byte[] {(byte) i}));
+
+        assertTrue(ballots < 120, ballots + " requests for 50 reads");
+    }
+
     /** Starts three owners, and returns the keyspace of the first. */
     private Keyspace start(String mode) {
         KeyspaceSettings settings = mode.equals("linearizable")
