@@ -10,7 +10,7 @@ import java.util.function.LongSupplier;
  * Owned by the event loop.
  *
  * <p>Without clients there is no limit. With them, all jobs share a rate that rises while they use it, and halves when clients wait, as in LEDBAT
- * (RFC 6817). Each job may use its guaranteed rate whatever the clients and the other jobs do.
+ * (RFC 6817). Each job may use its guaranteed rate whatever the other jobs do. Clients that are far behind borrow most of it, for a minute at most.
  */
 public final class Budget {
     /** What a record costs beside its bytes. */
@@ -26,6 +26,12 @@ public final class Budget {
 
     /** Clients wait if more than one request in so many was queued for {@link #WAIT_NANOS}. */
     private static final int RARE = 50;
+
+    /** The part of all rates that jobs keep during a {@link Loan}. */
+    private static final double KEPT = 0.125;
+
+    /** A loan lengthens no rest by more, so that other nodes' requests for large slices do not time out. */
+    private static final long LENT_REST_NANOS = SECOND / 4;
 
     private static final double LEAST_RATE = 4 * MIB;
     private static final double GROWTH = 1.15;
@@ -63,7 +69,7 @@ public final class Budget {
     }
 
     /** Bytes that were spent and are paid off at a rate. */
-    private static final class Account {
+    private final class Account {
         private double rate;
         private double unpaid;
         private long paidNanos;
@@ -73,9 +79,11 @@ public final class Budget {
         }
 
         long restNanos(long now) {
-            unpaid = Math.max(0, unpaid - Math.max(0, now - paidNanos) * rate / SECOND);
+            double part = loan.isOpen(now) ? KEPT : 1;
+            unpaid = Math.max(0, unpaid - Math.max(0, now - paidNanos) * part * rate / SECOND);
             paidNanos = now;
-            return (long) Math.ceil(unpaid * SECOND / rate);
+            double usualNanos = unpaid * SECOND / rate;
+            return (long) Math.ceil(Math.min(usualNanos / part, usualNanos + LENT_REST_NANOS));
         }
 
         /** What was allowed by the other account must not add up to a long pause. */
@@ -85,7 +93,7 @@ public final class Budget {
         }
     }
 
-    private static final class Share {
+    private final class Share {
         private final Account account;
         private int doublings;
         private long debt;
@@ -102,6 +110,7 @@ public final class Budget {
     private final LongSupplier nanos;
     private final Account shared = new Account(LEAST_RATE);
     private final Map<Job, Share> shares = new EnumMap<>(Job.class);
+    private final Loan loan = new Loan();
     private boolean wasDiskLate;
     private boolean hasClients;
     private long clientNanos;
@@ -132,6 +141,12 @@ public final class Budget {
         clientNanos = nowNanos;
         requests += count;
         waits += queuedNanos > WAIT_NANOS ? count : 0;
+        loan.noteWait(nowNanos, queuedNanos);
+    }
+
+    /** A request that {@link #noteClients} has counted was also queued behind its own client's, for this time in all. */
+    public void noteBacklog(long nowNanos, long queuedNanos) {
+        loan.noteWait(nowNanos, queuedNanos);
     }
 
     /** Whether background work is running beside clients, so that {@link #noteLateDisk} would matter. */

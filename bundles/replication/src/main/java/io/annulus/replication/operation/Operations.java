@@ -212,6 +212,7 @@ public final class Operations {
                         admission.retryAfterMillis()));
             } else {
                 isStarted = true;
+                node.loop().background().noteBacklog(now, now - beginNanos);
                 try {
                     body.run(state.get(), leftMillis, this);
                 } catch (AnnulusException e) {

@@ -18,6 +18,7 @@ class BudgetTest {
     private final Budget budget = new Budget(() -> now);
     private final Runnable quickClients = () -> budget.noteClients(now, MILLI, 1);
     private final Runnable waitingClients = () -> budget.noteClients(now, 50 * MILLI, 1);
+    private final Runnable lateClients = () -> budget.noteClients(now, 500 * MILLI, 1);
 
     @Test
     void aJobTakesWhatIsIdle() {
@@ -57,6 +58,29 @@ class BudgetTest {
         for (Job job : Job.values()) {
             assertGuaranteed(job, rates[job.ordinal()]);
         }
+    }
+
+    @Test
+    void clientsThatAreFarBehindBorrowMostOfARateForAMinute() {
+        assertGuaranteed(Job.STREAMING, 8 * rates(59, lateClients, Job.STREAMING)[0]);
+
+        assertGuaranteed(Job.STREAMING, rates(200, lateClients, Job.STREAMING)[0]);
+    }
+
+    @Test
+    void aLoanEndsWithTheBacklogAndCanBeTakenAgainLater() {
+        rates(50, lateClients, Job.STREAMING);
+
+        assertGuaranteed(Job.STREAMING, rates(120, waitingClients, Job.STREAMING)[0]);
+        assertGuaranteed(Job.STREAMING, 8 * rates(50, lateClients, Job.STREAMING)[0]);
+    }
+
+    @Test
+    void aLoanAddsLittleToTheRestAfterALargeSlice() {
+        quickClients.run();
+        budget.noteBacklog(now, 500 * MILLI);
+
+        assertEquals(1_250 * MILLI, budget.restAfter(Job.STREAMING, Job.STREAMING.guaranteedBytesPerSecond()));
     }
 
     @Test
