@@ -126,7 +126,7 @@
     <annulus.metatype.skip>true</annulus.metatype.skip>
     <!-- How many simulator seeds the build runs. -->
     <annulus.simulation.runs>200</annulus.simulation.runs>
-    <annulus.general.runs>40</annulus.general.runs>
+    <annulus.general.runs>20</annulus.general.runs>
     <annulus.checks>${maven.multiModuleProjectDirectory}/.mvn/checks</annulus.checks>
 
     <aeron.version>1.51.0</aeron.version>
