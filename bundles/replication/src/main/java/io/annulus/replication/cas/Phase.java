@@ -60,6 +60,7 @@ final class Phase {
     private Cancellable deferral = () -> {};
     private Consumer<RingMember> ask;
     private boolean isRead;
+    private boolean isImpatient;
     private final FullDisks full = new FullDisks();
     private long deadlineNanos;
     private long highestRefusal;
@@ -85,7 +86,7 @@ final class Phase {
 
     /**
      * @param isFrugal whether one owner's copy of a large value is enough, and the owners that keep a moving key are asked first
-     * @param usualMillis before this time, no further owner is asked for lack of a reply
+     * @param usualMillis before this time, or half the timeout, no further owner is asked for lack of a reply
      */
     void start(
             String keyspace,
@@ -154,10 +155,13 @@ final class Phase {
         return full;
     }
 
-    /** Whether the owners that were asked have no majority without the full ones. */
+    /** Whether the owners that were to be asked have no majority without the full ones. */
     boolean lacksSpace() {
         return !full.isEmpty()
-                && !isMajority(placement, owner -> asked.contains(owner.node()) && !full.contains(owner.node()));
+                && !isMajority(
+                        placement,
+                        owner -> (asked.contains(owner.node()) || deferred.contains(owner))
+                                && !full.contains(owner.node()));
     }
 
     /** Whether no owner has stored the record or ever will. */
@@ -234,7 +238,6 @@ final class Phase {
         if (reply.status() == ReplicaStatus.WRONG_EPOCH) {
             node.ring().learnFrom(node.endpointOf(owner));
         }
-        boolean isFirstRefusal = highestRefusal == 0 && reply.promised() != 0;
         highestRefusal = Math.max(highestRefusal, reply.promised());
 
         boolean mayBeRefusedByAll = replies.size() < asked.size() && full.haveRefusedAll(replies.size());
@@ -242,10 +245,19 @@ final class Phase {
             onMajority();
         } else if (!isMajority(placement, this::mayStillVote) && !mayBeRefusedByAll) {
             end();
-        } else if (isFirstRefusal) {
+        } else if (highestRefusal != 0 && !isImpatient && !mayKeepersDecide()) {
+            isImpatient = true;
             timer.cancel();
             timer = node.after(PATIENCE_MILLIS, this::end);
         }
+    }
+
+    /** The other owners of a moving key may not know whose turn it is, so their refusals say nothing about those that keep it. */
+    private boolean mayKeepersDecide() {
+        return placement.isMoving()
+                && isMajority(
+                        placement,
+                        owner -> placement.staysWith(owner) && node.isResponsive(owner) && mayStillVote(owner));
     }
 
     private void onMajority() {

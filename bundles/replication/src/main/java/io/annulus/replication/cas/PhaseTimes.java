@@ -21,7 +21,7 @@ final class PhaseTimes {
         }
     }
 
-    /** How long a phase usually takes at most. Accepts always ask all owners, so waiting this long for some does not raise it. */
+    /** How long a phase usually takes at most. Accepts ask all owners, so one slow owner does not raise it. */
     long usualMillis(boolean isRead) {
         return (long) (MARGIN / 2 * (isRead ? Math.min(readMillis, syncedMillis) : syncedMillis));
     }

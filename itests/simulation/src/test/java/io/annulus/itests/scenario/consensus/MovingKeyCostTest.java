@@ -6,10 +6,20 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.api.ReadOptions;
+import io.annulus.api.message.Message;
 import io.annulus.api.message.Verb;
+import io.annulus.api.runtime.MessageHandler;
+import io.annulus.api.runtime.Messenger;
+import io.annulus.api.runtime.Sender;
+import io.annulus.rig.sim.ForwardingMessenger;
 import io.annulus.rig.sim.RingSetup;
 import io.annulus.rig.sim.SimulatedRing;
+import io.annulus.simulator.SimulatedNode;
+import io.annulus.spi.consensus.BallotReply;
 import io.annulus.spi.consensus.BallotRequest;
+import java.nio.ByteBuffer;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -56,6 +66,37 @@ class MovingKeyCostTest {
 
         assertArrayEquals(
                 key(0), ring.await(ring.keyspace(3).get(key(0))).value().orElseThrow());
+    }
+
+    @Test
+    void aRivalsPromiseAtTheOtherOwnersEndsNoTurn() {
+        SimulatedRing ring = duringJoin(LinearizableRings.linearizable(4).messenger(MovingKeyCostTest::withSlowVotes));
+        byte[] value = new byte[500];
+        Set<ByteBuffer> proposals = new HashSet<>();
+        ring.world.network().deliverOnly((from, message) -> {
+            if (message instanceof BallotRequest request && request.record().length > value.length) {
+                proposals.add(ByteBuffer.wrap(request.record()));
+            }
+            return message.verb() != Verb.COPY_REQUEST;
+        });
+
+        for (int i = 0; i < 30; i++) {
+            byte[] key = key(i);
+            ring.each(4, node -> ring.keyspace(1 + (int) node).put(key, value));
+        }
+
+        assertTrue(proposals.size() <= 125, proposals.size() + " proposals for 120 writes");
+    }
+
+    /** A vote waits for a slow sync, and a refusal does not. */
+    private static Messenger withSlowVotes(SimulatedNode node, Messenger real) {
+        return new ForwardingMessenger(real) {
+            @Override
+            protected void received(Sender from, Message message, MessageHandler handler) {
+                boolean isVote = message instanceof BallotReply reply && reply.promised() == 0;
+                node.loop().schedule(isVote ? 20_000_000 : 0, () -> handler.onMessage(from, message));
+            }
+        };
     }
 
     private SimulatedRing duringJoin(RingSetup setup) {
