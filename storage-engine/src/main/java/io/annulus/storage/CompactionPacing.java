@@ -19,7 +19,7 @@ final class CompactionPacing {
 
     static final long LEAST_PAUSE_NANOS = 1_000_000;
 
-    /** With steps of 1 MiB, merges go on at 16 MiB/s whatever the foreground does. */
+    /** With steps of 1 MiB, these pauses leave merges 16 MiB/s. */
     static final long MOST_PAUSE_NANOS = 64_000_000;
 
     private static final double NANOS_PER_SECOND = 1e9;

@@ -30,7 +30,7 @@ public final class Budget {
     /** The part of all rates that jobs keep during a {@link Loan}. */
     private static final double KEPT = 0.125;
 
-    /** A loan lengthens no rest by more, so that other nodes' requests for large slices do not time out. */
+    /** A loan adds no more to the time for paying off an account, so that other nodes' requests for large slices do not time out. */
     private static final long LENT_REST_NANOS = SECOND / 4;
 
     private static final double LEAST_RATE = 4 * MIB;
@@ -144,7 +144,7 @@ public final class Budget {
         loan.noteWait(nowNanos, queuedNanos);
     }
 
-    /** A request that {@link #noteClients} has counted was also queued behind its own client's, for this time in all. */
+    /** A request has started so long after its call. Unlike for {@link #noteClients}, the time behind its own client's requests counts. */
     public void noteBacklog(long nowNanos, long queuedNanos) {
         loan.noteWait(nowNanos, queuedNanos);
     }

@@ -27,6 +27,6 @@ final class Loan {
     }
 
     boolean isOpen(long nowNanos) {
-        return wasTaken && nowNanos - renewedNanos < SECOND && usedNanos < MOST_NANOS;
+        return wasTaken && nowNanos - renewedNanos < SECOND && usedNanos + SECOND <= MOST_NANOS;
     }
 }

@@ -76,11 +76,20 @@ class BudgetTest {
     }
 
     @Test
+    void shortGapsBetweenLateRequestsDoNotRenewALoan() {
+        Runnable batches = () -> (now % (1_100 * MILLI) == 0 ? lateClients : waitingClients).run();
+        rates(100, batches, Job.STREAMING);
+
+        assertGuaranteed(Job.STREAMING, rates(100, batches, Job.STREAMING)[0]);
+    }
+
+    @Test
     void aLoanAddsLittleToTheRestAfterALargeSlice() {
         quickClients.run();
         budget.noteBacklog(now, 500 * MILLI);
 
         assertEquals(1_250 * MILLI, budget.restAfter(Job.STREAMING, Job.STREAMING.guaranteedBytesPerSecond()));
+        assertEquals(1_500 * MILLI, budget.restAfter(Job.STREAMING, Job.STREAMING.guaranteedBytesPerSecond()));
     }
 
     @Test

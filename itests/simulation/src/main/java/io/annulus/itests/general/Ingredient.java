@@ -102,7 +102,7 @@ public enum Ingredient {
     GREATEST_TTL(Kind.ACTION, 2, LAST_WRITE_WINS, LINEARIZABLE, EXPIRY),
     /** In the end the first ring becomes disposable, and its nodes are replaced, killed and scaled during faults. */
     REDEPLOY(Kind.FEATURE, 5),
-    /** To the end of the run, all background work is held to a quarter of its guaranteed rates. */
+    /** To the end of the run, all background work is held to at most a quarter of its guaranteed rates. */
     FULL_LOAD(Kind.FEATURE, 20);
 
     enum Kind {
