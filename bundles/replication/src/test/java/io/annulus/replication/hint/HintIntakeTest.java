@@ -10,6 +10,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class HintIntakeTest {
 
@@ -33,22 +35,25 @@ class HintIntakeTest {
         assertEquals(50, granted.stream().filter("one"::equals).count(), 2);
     }
 
-    @Test
-    void anOfferIsGrantedWhileThisNodesOwnHintsKeepTheBudgetSpent() {
+    @ParameterizedTest
+    @CsvSource({"50, 500", "1000, 750"})
+    void anOfferIsGrantedWhileThisNodesOwnHintsKeepTheBudgetSpent(int queuedMillis, int withinMillis) {
         Budget budget = node.loop().background();
         for (int millis = 0; millis < 2_000; millis += 10) {
             world.after(
                     Duration.ofMillis(millis),
                     () -> node.run(() -> {
                         budget.noteClients(
-                                node.time().nanos(), Duration.ofSeconds(1).toNanos(), 1);
+                                node.time().nanos(),
+                                Duration.ofMillis(queuedMillis).toNanos(),
+                                1);
                         budget.spend(Budget.Job.HINTS, 100_000);
                     }));
         }
         world.runFor(Duration.ofMillis(500));
 
         node.run(() -> intake.offered(ONE, 1, () -> granted.add("one")));
-        world.runFor(Duration.ofMillis(500));
+        world.runFor(Duration.ofMillis(withinMillis));
 
         assertEquals(List.of("one"), granted);
     }
