@@ -9,15 +9,20 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Clients wait, and other work takes three quarters of anti-entropy's guaranteed rate. */
+/** Clients wait and have used up their loan, and other work takes three quarters of anti-entropy's guaranteed rate. */
 class BusyRepairTest {
     private static final Duration PERIOD = Duration.ofMillis(200);
+    private static final int LOAN_SECONDS = 60;
 
     @Test
     void aRoundDoesNotRestForTheTimeThatItHasWaitedForTheBudget() {
         SimulatedRing ring = SimulatedRing.of(3).set("compare.seconds", "0").start();
         ring.seconds(3);
         Budget budget = ring.node(1).loop().background();
+        for (int second = 0; second <= LOAN_SECONDS; second++) {
+            ring.node(1).run(() -> budget.noteClients(ring.node(1).time().nanos(), PERIOD.toNanos(), 1));
+            ring.seconds(1);
+        }
         ring.node(1).run(() -> ring.repairs(1).compare(true));
         List<Integer> compared = new ArrayList<>();
 
