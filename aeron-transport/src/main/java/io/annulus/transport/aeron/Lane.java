@@ -35,9 +35,6 @@ final class Lane {
     private static final long INCOMPLETE_NANOS = TimeUnit.SECONDS.toNanos(10);
     private static final int SCRATCH_BYTES = 4 << 10;
 
-    /** A turn takes no further messages of the class after this many bytes. */
-    private static final int TURN_BYTES = 128 << 10;
-
     private final TrafficClass traffic;
     private final TurnLength turn;
     private final Means means;
@@ -86,13 +83,13 @@ final class Lane {
     /** Hands over what has come, and returns 0 only if nothing was consumed. */
     int receive(long nowNanos) {
         messagesLeft = turn.messages();
-        bytesLeft = TURN_BYTES;
+        bytesLeft = turn.bytes();
         int work = 0;
         // Aeron counts fragments, whose length depends on the sender's MTU.
         while (!unread.isEmpty() && messagesLeft > 0 && bytesLeft > 0) {
             work += unread.remove().poll(assembler, messagesLeft) ? 1 : 0;
         }
-        turn.turnEnded(nowNanos, turn.messages() - messagesLeft);
+        turn.turnEnded(nowNanos, turn.messages() - messagesLeft, turn.bytes() - bytesLeft);
         return work;
     }
 

@@ -10,6 +10,9 @@ final class TurnLength {
 
     private static final long HOLD_NANOS = 100_000_000;
 
+    /** The bytes of the shortest turn. They grow with its messages. */
+    private static final int LEAST_BYTES = 128 << 10;
+
     private final int least;
     private final int most;
     private int messages;
@@ -27,8 +30,13 @@ final class TurnLength {
         return messages;
     }
 
-    void turnEnded(long nowNanos, int taken) {
-        boolean hasBacklog = taken >= messages;
+    /** A turn takes no further message after this many bytes. */
+    int bytes() {
+        return LEAST_BYTES * (messages / least);
+    }
+
+    void turnEnded(long nowNanos, int taken, int takenBytes) {
+        boolean hasBacklog = taken >= messages || takenBytes >= bytes();
         if (!hasBacklog || !hadBacklog) {
             drainedNanos = nowNanos;
         }

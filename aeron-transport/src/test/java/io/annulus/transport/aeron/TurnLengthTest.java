@@ -13,6 +13,7 @@ class TurnLengthTest {
     private final TurnLength length = new TurnLength(USUAL, TrafficClass.REQUEST.mostTurnMessages());
     private long now = -500 * MILLI;
     private int queued;
+    private int messageBytes = 100;
 
     @Test
     void repliesDoNotPileUpWhenEachTurnStartsOperationsThatBringSix() {
@@ -20,6 +21,15 @@ class TurnLengthTest {
             turn(6 * USUAL, 10 * MILLI);
 
             assertTrue(queued < 1_000, queued + " replies wait after turn " + i);
+        }
+    }
+
+    @Test
+    void largeRepliesDoNotPileUpEither() {
+        messageBytes = 16 << 10;
+        for (int i = 0; i < 1_000; i++) {
+            turn(USUAL, 10 * MILLI);
+            assertTrue(queued < 200, queued + " replies wait after turn " + i);
         }
     }
 
@@ -40,6 +50,7 @@ class TurnLengthTest {
             turn(1_000, MILLI);
         }
         assertEquals(256, length.messages());
+        assertEquals(1 << 20, length.bytes());
 
         for (int i = 0; i < 1_000; i++) {
             turn(1, MILLI);
@@ -49,8 +60,8 @@ class TurnLengthTest {
 
     private void turn(int arrived, long afterNanos) {
         now += afterNanos;
-        int taken = Math.min(queued + arrived, length.messages());
+        int taken = Math.min(queued + arrived, Math.min(length.messages(), length.bytes() / messageBytes));
         queued += arrived - taken;
-        length.turnEnded(now, taken);
+        length.turnEnded(now, taken, taken * messageBytes);
     }
 }
