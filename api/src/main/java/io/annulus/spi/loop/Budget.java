@@ -79,7 +79,7 @@ public final class Budget {
         }
 
         long restNanos(long now) {
-            double part = loan.isOpen(now) ? KEPT : 1;
+            double part = keptPart(now);
             unpaid = Math.max(0, unpaid - Math.max(0, now - paidNanos) * part * rate / SECOND);
             paidNanos = now;
             double usualNanos = unpaid * SECOND / rate;
@@ -198,8 +198,13 @@ public final class Budget {
 
     /** The bytes per second that the jobs share, or empty without clients. Asking does not adapt the rate. */
     public OptionalLong sharedRate() {
-        boolean isLimited = hasClients && nanos.getAsLong() - clientNanos < SECOND;
-        return isLimited ? OptionalLong.of((long) shared.rate) : OptionalLong.empty();
+        long now = nanos.getAsLong();
+        boolean isLimited = hasClients && now - clientNanos < SECOND;
+        return isLimited ? OptionalLong.of((long) (keptPart(now) * shared.rate)) : OptionalLong.empty();
+    }
+
+    private double keptPart(long now) {
+        return loan.isOpen(now) ? KEPT : 1;
     }
 
     /** The rate that the jobs share; {@link Long#MAX_VALUE} without clients. */

@@ -84,6 +84,15 @@ class BudgetTest {
     }
 
     @Test
+    void theReportedRateShowsALoan() {
+        quickClients.run();
+        long usual = budget.sharedRate().orElseThrow();
+        budget.noteBacklog(now, 500 * MILLI);
+
+        assertEquals(usual / 8, budget.sharedRate().orElseThrow());
+    }
+
+    @Test
     void aLoanAddsLittleToTheRestAfterALargeSlice() {
         quickClients.run();
         budget.noteBacklog(now, 500 * MILLI);
