@@ -86,7 +86,7 @@ final class Phase {
 
     /**
      * @param isFrugal whether one owner's copy of a large value is enough, and the owners that keep a moving key are asked first
-     * @param usualMillis before this time, or half the timeout, no further owner is asked for lack of a reply
+     * @param usualMillis how long such a phase usually takes at most
      */
     void start(
             String keyspace,
@@ -127,8 +127,9 @@ final class Phase {
                 asked.add(owner.node());
             }
         };
+        long usualNanos = TimeUnit.MILLISECONDS.toNanos(usualMillis);
         ReadTargets.Spare spare = isRead || isFrugal
-                ? records.targets().spare(placement, source, isRead, deadlineNanos - beganNanos)
+                ? records.targets().spare(placement, source, isRead, usualNanos, deadlineNanos - beganNanos)
                 : ReadTargets.Spare.NONE;
         deferred.addAll(spare.owners());
         for (RingMember owner : placement.writers()) {
@@ -140,8 +141,7 @@ final class Phase {
             askDeferred();
         }
         if (!deferred.isEmpty()) {
-            long usualNanos = TimeUnit.MILLISECONDS.toNanos(Math.min(usualMillis, timeoutMillis / 2));
-            deferral = node.loop().schedule(Math.max(spare.afterNanos(), usualNanos), this::askDeferred);
+            deferral = node.loop().schedule(spare.afterNanos(), this::askDeferred);
         }
         timer = node.after(isMajority(placement, this::mayStillVote) ? timeoutMillis : 0, this::end);
     }
@@ -255,9 +255,7 @@ final class Phase {
     /** The other owners of a moving key may not know whose turn it is, so their refusals say nothing about those that keep it. */
     private boolean mayKeepersDecide() {
         return placement.isMoving()
-                && isMajority(
-                        placement,
-                        owner -> placement.staysWith(owner) && node.isResponsive(owner) && mayStillVote(owner));
+                && isMajority(placement, owner -> records.targets().isKeeper(placement, owner) && mayStillVote(owner));
     }
 
     private void onMajority() {

@@ -60,15 +60,16 @@ public final class ReadTargets {
      *
      * @param source an owner that must be asked
      * @param isRead false for a prepare, which otherwise asks all owners
+     * @param usualNanos before this time, or half the timeout, no further owner is asked for lack of a reply
      */
-    Spare spare(Placement placement, Optional<RingMember> source, boolean isRead, long timeoutNanos) {
+    Spare spare(Placement placement, Optional<RingMember> source, boolean isRead, long usualNanos, long timeoutNanos) {
         List<ReplicaSet> sets = placement.replicas().write();
-        Predicate<RingMember> stays = owner -> node.isResponsive(owner) && placement.staysWith(owner);
+        Predicate<RingMember> stays = owner -> isKeeper(placement, owner);
         if (sets.size() == 1 || !Majority.inEach(sets, stays)) {
-            return isRead ? beyondMajority(placement, source) : Spare.NONE;
+            return isRead ? beyondMajority(placement, source, Math.min(usualNanos, timeoutNanos / 2)) : Spare.NONE;
         }
         List<RingMember> spare = new ArrayList<>();
-        long patience = LONG_PATIENCE_NANOS;
+        long patience = Math.max(LONG_PATIENCE_NANOS, usualNanos);
         for (RingMember owner : placement.writers()) {
             if (stays.test(owner) || source.filter(owner::equals).isPresent()) {
                 patience = Math.max(patience, PATIENCE_FACTOR * times.meanNanos(owner.node()));
@@ -79,7 +80,12 @@ public final class ReadTargets {
         return new Spare(spare, Math.min(patience, timeoutNanos / 2));
     }
 
-    private Spare beyondMajority(Placement placement, Optional<RingMember> source) {
+    /** Whether an owner keeps a moving key, and responds. */
+    boolean isKeeper(Placement placement, RingMember owner) {
+        return node.isResponsive(owner) && placement.staysWith(owner);
+    }
+
+    private Spare beyondMajority(Placement placement, Optional<RingMember> source, long leastNanos) {
         long now = node.now();
         List<RingMember> first = new ArrayList<>(placement.writers().size());
         List<RingMember> spare = new ArrayList<>(1);
@@ -94,7 +100,7 @@ public final class ReadTargets {
                 spare.add(owner);
             }
         }
-        return new Spare(
-                spare, spare.stream().allMatch(lags) ? LONG_PATIENCE_NANOS : Math.min(LONG_PATIENCE_NANOS, patience));
+        patience = spare.stream().allMatch(lags) ? LONG_PATIENCE_NANOS : Math.min(LONG_PATIENCE_NANOS, patience);
+        return new Spare(spare, Math.max(leastNanos, patience));
     }
 }
