@@ -48,6 +48,7 @@ public final class LinkedNode {
     private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(25);
     private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(10);
     private static final int BATCH = 5_000;
+    private static final int IN_FLIGHT = 64;
 
     private final AnnulusNode node;
     private final Keyspace keyspace;
@@ -79,6 +80,7 @@ public final class LinkedNode {
         Result reply = new Result();
         switch (words[0]) {
             case "write" -> beginWrites(number.apply(1), number.apply(2), Long.parseLong(words[3]), number.apply(4));
+            case "saturate" -> reply.put("rate", saturate(number.apply(1), number.apply(2)));
             case "stop" -> isStopped = true;
             case "written" -> report(writes.join(), reply);
             case "lag" -> reply.put("lag", lag(number.apply(1), number.apply(2), Long.parseLong(words[3])));
@@ -109,12 +111,22 @@ public final class LinkedNode {
                 WriteOptions.all().withTimeoutMillis(30_000));
     }
 
+    private IntFunction<CompletionStage<?>> putsFrom(int first) {
+        return i -> keyspace.put(key(first + i), NumberedKeys.value(first + i, VALUE_BYTES));
+    }
+
+    /** Returns the successful writes per second. */
+    private double saturate(int first, int count) {
+        LoadDriver.Outcome outcome = LoadDriver.run(count, IN_FLIGHT, putsFrom(first));
+        outcome.failures().lines().forEach(System.err::println);
+        return (count - outcome.failures().total()) / outcome.seconds();
+    }
+
     private void beginWrites(int first, int count, long startNanos, int perSecond) {
-        IntFunction<CompletionStage<?>> put =
-                i -> keyspace.put(key(first + i), NumberedKeys.value(first + i, VALUE_BYTES));
         isStopped = false;
         writes = CompletableFuture.supplyAsync(
-                () -> LoadDriver.pace(startNanos, perSecond, i -> i < count && !isStopped, put), Await.NEW_THREAD);
+                () -> LoadDriver.pace(startNanos, perSecond, i -> i < count && !isStopped, putsFrom(first)),
+                Await.NEW_THREAD);
     }
 
     private static void report(LoadDriver.Outcome outcome, Result reply) {

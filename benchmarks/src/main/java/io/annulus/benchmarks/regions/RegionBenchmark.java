@@ -28,6 +28,11 @@ public final class RegionBenchmark {
     private static final int NODES = 3;
     private static final Duration REPLY_LIMIT = Duration.ofHours(12);
     private static final int WINDOW_WRITES = 30 * LinkedNode.PER_SECOND;
+    private static final int CAPACITY_WINDOWS = 4;
+
+    /** After this time the writes stop, so that a link that cannot catch up beside them still ends. */
+    private static final Duration CATCH_UP_LIMIT = Duration.ofMinutes(10);
+
     private static final int KEY_AND_VALUE_BYTES = LinkedNode.key(0).length + LinkedNode.VALUE_BYTES;
 
     private final Path directory;
@@ -53,14 +58,15 @@ public final class RegionBenchmark {
             RegionBenchmark benchmark = new RegionBenchmark(
                     Path.of(arguments[0]).toAbsolutePath(), arguments[1], List.of(arguments[2], arguments[3]));
             benchmark.start();
+            int perSecond = options.perSecond();
             if (options.isOnlyCut()) {
-                benchmark.warmUp(options);
+                perSecond = benchmark.warmUp(options);
             } else {
                 benchmark.fill(options.keys());
                 benchmark.steady();
                 benchmark.strangers();
             }
-            benchmark.cut(options.cutSeconds(), options.perSecond());
+            benchmark.cut(options.cutSeconds(), perSecond);
             return 0;
         });
     }
@@ -73,13 +79,28 @@ public final class RegionBenchmark {
         ask(east, "credentials", "east", "west");
     }
 
-    /** Stands in for the other rows: fills both regions, and writes at the rate of the cut while the link is up. */
-    private void warmUp(RegionOptions options) throws IOException, InterruptedException {
+    /** Stands in for the other rows: fills both regions, and writes at the rate of the cut while the link is up. Returns that rate. */
+    private int warmUp(RegionOptions options) throws IOException, InterruptedException {
         ask(east, "fill", 0, options.keys());
         written = options.keys();
         link();
-        write(options.warmSeconds() * options.perSecond(), System.nanoTime(), options.perSecond());
+        int perSecond =
+                options.percent() == 0 ? options.perSecond() : (int) Math.ceil(capacity() * options.percent() / 100);
+        write(options.warmSeconds() * perSecond, System.nanoTime(), perSecond);
         awaitUp(0);
+        return perSecond;
+    }
+
+    /** The writes per second that a region takes while its link is up. All windows but the last warm the JVMs. */
+    private double capacity() throws IOException, InterruptedException {
+        double rate = 0;
+        for (int window = 0; window < CAPACITY_WINDOWS; window++) {
+            rate = ask(east, "saturate", written, WINDOW_WRITES).number("rate");
+            written += WINDOW_WRITES;
+            System.err.printf(Locale.ROOT, "A window at full load had %,.0f writes a second.%n", rate);
+        }
+        awaitUp(0);
+        return rate;
     }
 
     /** A smaller fill comes first, because the compilers of six JVMs would otherwise take half of the processors. */
@@ -190,7 +211,8 @@ public final class RegionBenchmark {
         tellLine("heal");
         long healed = System.nanoTime();
         // The lag in time counts the killed node for good. Each of the two others may be 2 s behind.
-        awaitStatus(status -> status.whole("lag_bytes") <= 4L * perSecond * KEY_AND_VALUE_BYTES);
+        awaitStatus(status -> status.whole("lag_bytes") <= 4L * perSecond * KEY_AND_VALUE_BYTES
+                || System.nanoTime() - healed > CATCH_UP_LIMIT.toNanos());
         double took = (System.nanoTime() - healed) / 1e9;
         ask(east, "stop");
         Result writes = awaitWrites(east);
@@ -206,7 +228,8 @@ public final class RegionBenchmark {
                         seconds / 5),
                 "no local write fails; caught up within 2 minutes; at most 1.2 times the missing bytes",
                 writes.whole("failed") == 0 && took <= 120 && times <= 1.2 && lost == 0,
-                "caught up in %.0f s; %.2f times the bytes; of %,d writes %d failed and %d are missing",
+                "%s %.0f s; %.2f times the bytes; of %,d writes %d failed and %d are missing",
+                took < CATCH_UP_LIMIT.toSeconds() ? "caught up in" : "still behind after",
                 took,
                 times,
                 writes.whole("writes"),
