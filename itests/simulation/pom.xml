@@ -126,7 +126,8 @@
             <annulus.checks>${annulus.checks}</annulus.checks>
             <annulus.simulation.runs>${annulus.simulation.runs}</annulus.simulation.runs>
             <annulus.general.runs>${annulus.general.runs}</annulus.general.runs>
-            <!-- Only for classes that ask for it with @Execution. -->
+            <!-- Classes run side by side. Methods do so only where a class asks for it with @Execution. -->
+            <junit.jupiter.execution.parallel.mode.classes.default>concurrent</junit.jupiter.execution.parallel.mode.classes.default>
             <junit.jupiter.execution.parallel.enabled>true</junit.jupiter.execution.parallel.enabled>
           </systemPropertyVariables>
         </configuration>
