@@ -9,9 +9,12 @@ import java.util.OptionalLong;
 
 /**
  * The last topology change after which this node was found to hold no records of arcs that it does not own. Value {@code handed-over} of the system store: the
- * {@linkplain io.annulus.api.ring.Ring#settledEpoch settled epoch} as a big-endian i64. It is written only while the ring has links or {@link Leavers}. Event loop only.
+ * {@linkplain io.annulus.api.ring.Ring#settledEpoch settled epoch} as a big-endian i64, or {@link #NEVER}. It is written only while the ring has links or {@link Leavers}. Event loop only.
  */
 public final class HandedOver {
+    /** The node has been a member, and has not finished a search for such records yet. */
+    public static final long NEVER = -1;
+
     private static final String NAME = "handed-over";
 
     private HandedOver() {}
@@ -27,10 +30,17 @@ public final class HandedOver {
         if (!epoch(system).equals(OptionalLong.of(ring.settledEpoch()))
                 && (Links.existIn(ring.agreed())
                         || !new Leavers(ring.agreed()).jobs().isEmpty())) {
-            system.write(
-                    NAME,
-                    ByteBuffer.allocate(Long.BYTES).putLong(ring.settledEpoch()).array(),
-                    Completion.of(done -> {}, failure -> {}));
+            write(system, ring.settledEpoch());
         }
+    }
+
+    /** Tells this node from a new one, in case it leaves and joins again before its first handover. Call it while no epoch is stored. */
+    public static void noteMember(SystemStore system) {
+        write(system, NEVER);
+    }
+
+    private static void write(SystemStore system, long epoch) {
+        system.write(
+                NAME, ByteBuffer.allocate(Long.BYTES).putLong(epoch).array(), Completion.of(done -> {}, failure -> {}));
     }
 }

@@ -2,15 +2,22 @@ package io.annulus.itests.scenario.regions;
 
 import static io.annulus.itests.scenario.regions.Carts.assertHas;
 import static io.annulus.itests.scenario.regions.Carts.carts;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.annulus.api.WriteOptions;
+import io.annulus.api.message.Verb;
+import io.annulus.api.ring.RingChange;
 import io.annulus.api.ring.RingState.Standing;
 import io.annulus.api.ring.Topology;
 import io.annulus.rig.sim.SimulatedRegion;
 import io.annulus.rig.sim.SimulatedRegions;
 import io.annulus.simulator.SimulatedNode;
+import java.util.HexFormat;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A member that is being rebuilt is an old and a new owner at once, so it alone can acknowledge a write with W = 1. */
 class RegionReadmissionTest {
@@ -38,6 +45,37 @@ class RegionReadmissionTest {
         assertHas(west.failToCatchUp(east), "topology change");
 
         rings.await(topology.pause(job, false));
+        west.catchUp(east);
+        assertEquals(Set.of("tea"), west.get("cart"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anAmnesiacThatIsRemovedAndJoinsAgainStillOwesItsWrites(boolean restarts) {
+        rings.link(east, west);
+        east.loseDisk(3);
+        rings.seconds(5);
+        rings.drop(Verb.HANDOVER_REQUEST);
+        east.put(3, "cart", "tea", WriteOptions.acks(3));
+        east.commit(new RingChange.Remove(east.id(3)));
+        rings.until(() -> east.ring(1).members().size() == 2);
+        if (restarts) {
+            east.powerCycle(3);
+            rings.seconds(5);
+        }
+        east.commit(east.joining(3));
+        rings.until(() -> east.standing(3) == Standing.JOINING);
+        long job = east.ring(1).movement().orElseThrow().id();
+        rings.await(east.topology(1).pause(job, true));
+        rings.seconds(5);
+
+        assertHas(west.failToCatchUp(east), "hands over");
+        assertArrayEquals(
+                HexFormat.of().parseHex("ffffffffffffffff"),
+                east.node(3).storage().system().read("handed-over").orElseThrow());
+
+        rings.deliverAll();
+        rings.await(east.topology(1).pause(job, false));
         west.catchUp(east);
         assertEquals(Set.of("tea"), west.get("cart"));
     }
