@@ -67,7 +67,7 @@ public interface Regions {
     }
 
     /**
-     * Waits until a majority of a key's owners in another region holds a write, or something that has replaced it. A write that only stand-ins
+     * Waits until a majority of a key's owners in another region, or W of them if that is more, holds a write, or something that has replaced it. A write that only stand-ins
      * hold is sent once their hints are delivered.
      *
      * @return the region's name; fails with an {@link io.annulus.api.UnavailableException} after the timeout, and the write still follows later

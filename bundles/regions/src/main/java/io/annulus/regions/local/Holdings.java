@@ -28,10 +28,15 @@ public record Holdings(LocalRing local, Members members, Sums sums) {
     /** Stands for a part on which the owners disagree. */
     private static final long DIFFERENT = -1;
 
+    /** How many owners must hold a record for the region to have it. Where W exceeds a majority, reads rely on W and ask fewer owners. */
+    public static int needed(ReplicaSet set) {
+        return Math.max(set.majority(), set.writes());
+    }
+
     /**
      * Finds the items whose hashes are not held. While a key moves, only a write is sure to reach its new owners, so it never counts as held.
      *
-     * @param byAll whether every owner must hold it, or only a majority
+     * @param byAll whether every owner must hold it, or only those {@linkplain #needed needed}
      * @param receiver gets their indices, in order
      */
     public void lacking(
@@ -43,9 +48,9 @@ public record Holdings(LocalRing local, Members members, Sums sums) {
                             keyspace, Token.of(items.get(i).key()))
                     .filter(replicas -> replicas.write().size() == 1)
                     .map(Replicas::read);
-            List<RingMember> owners = set.map(found -> byAll ? found.list().owners() : majorityOf(found))
+            List<RingMember> owners = set.map(found -> byAll ? found.list().owners() : quorumOf(found))
                     .orElse(List.of());
-            if (set.isEmpty() || owners.size() < set.get().majority()) {
+            if (set.isEmpty() || owners.size() < needed(set.get())) {
                 lacking.add((long) i);
                 continue;
             }
@@ -71,7 +76,7 @@ public record Holdings(LocalRing local, Members members, Sums sums) {
         });
     }
 
-    /** Answers for a majority of the prefix's owners, or for those that are up. */
+    /** Answers for as many of the prefix's owners as are needed, or for those that are up. */
     public void compare(LinkedKeyspace keyspace, Request.CompareSum asked, Consumer<Reply> reply) {
         Optional<Ring> ring = local.ring();
         if (ring.isEmpty() || asked.prefix().isEmpty()) {
@@ -81,7 +86,7 @@ public record Holdings(LocalRing local, Members members, Sums sums) {
         TokenPrefix prefix = asked.prefix().get();
         ReplicaSet set =
                 ring.get().replicas(prefix.first(), keyspace.settings()).read();
-        List<RingMember> owners = majorityOf(set);
+        List<RingMember> owners = quorumOf(set);
         String down = local.downAmong(set.list().owners());
         if (prefix.bits() < ring.get().finestArcBits()) {
             reply.accept(new Reply.TooWide());
@@ -96,8 +101,8 @@ public record Holdings(LocalRing local, Members members, Sums sums) {
                     .start(replies -> reply.accept(owners.stream()
                             .map(replies::get)
                             .reduce(Holdings::both)
-                            .map(all -> owners.size() < set.majority() && all instanceof Reply.Parts parts
-                                    ? new Reply.Minority(down, parts.sums())
+                            .map(all -> owners.size() < needed(set) && all instanceof Reply.Parts parts
+                                    ? Reply.Minority.of(down, owners.size() >= set.majority(), parts.sums())
                                     : all)
                             .orElseThrow()));
         }
@@ -119,13 +124,13 @@ public record Holdings(LocalRing local, Members members, Sums sums) {
         return new Reply.Parts(parts);
     }
 
-    /** A majority of some owners, with this node if it is one; fewer if too many are down or discounted. */
-    private List<RingMember> majorityOf(ReplicaSet set) {
+    /** As many owners as are needed, with this node if it is one; fewer if too many are down or discounted. */
+    private List<RingMember> quorumOf(ReplicaSet set) {
         List<RingMember> discounted = local.discounted(set.list().owners());
         return set.list().owners().stream()
                 .filter(owner -> local.isReachable(owner) && !discounted.contains(owner))
                 .sorted(Comparator.comparing(owner -> !local.isSelf(owner)))
-                .limit(set.majority())
+                .limit(needed(set))
                 .toList();
     }
 }

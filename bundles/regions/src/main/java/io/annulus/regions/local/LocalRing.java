@@ -19,6 +19,7 @@ import io.annulus.support.peer.Peers;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** This node's view of its own region: its peers, their ring, and the values that they have agreed on. Event loop only, unless a method says otherwise. */
 public record LocalRing(NodeRuntime runtime, Messenger messenger, Membership membership, RingService rings)
@@ -97,8 +98,14 @@ public record LocalRing(NodeRuntime runtime, Messenger messenger, Membership mem
 
     /** The names of those that are down, dead or amnesiac, for a message. */
     public String downAmong(List<RingMember> members) {
+        return downAmong(members, member -> false);
+    }
+
+    /** The same, with those that have failed a request. */
+    public String downAmong(List<RingMember> members, Predicate<RingMember> hasFailed) {
         return members.stream()
-                .filter(member -> !isReachable(member) || isDead(member) || isAmnesiac(member))
+                .filter(member ->
+                        hasFailed.test(member) || !isReachable(member) || isDead(member) || isAmnesiac(member))
                 .map(RingMember::node)
                 .distinct()
                 .sorted()

@@ -60,13 +60,18 @@ public sealed interface Reply {
     record PartlyStored(String why, byte[] key) implements Reply {}
 
     /**
-     * A shipment was stored, or a prefix compared, but in some arc only by the minority of its owners that is up. The second release takes that for a refusal.
+     * A shipment was stored, or a prefix compared, but in some arc only by the minority of its owners that is up, or by fewer than W. The second release takes that for a refusal.
      *
      * @param down names the other owners
      * @param sums as in {@link Parts}; none for a shipment
      */
     record Minority(String down, List<Long> sums) implements Reply {
         static final String PREFIX = "an arc there has no majority of its owners, and waits for ";
+
+        /** @param hasMajority whether only a greater W was missed */
+        public static Minority of(String down, boolean hasMajority, List<Long> sums) {
+            return new Minority(hasMajority ? down + " (in this keyspace, that majority is W owners)" : down, sums);
+        }
 
         @Override
         public String why() {

@@ -5,6 +5,7 @@ import io.annulus.api.ring.Replicas;
 import io.annulus.api.ring.RingMember;
 import io.annulus.api.storage.Entry;
 import io.annulus.api.version.CorruptRecordException;
+import io.annulus.regions.local.Holdings;
 import io.annulus.regions.local.LocalRing;
 import io.annulus.regions.local.Members;
 import io.annulus.regions.message.Reply;
@@ -28,6 +29,8 @@ public final class Sink {
 
     private static final long MOST_WAITING_BYTES = 64 << 20;
     private static final long TIMEOUT_MILLIS = 5_000;
+
+    private record Quorum(List<RingMember> owners, int needed) {}
 
     private final LocalRing local;
     private final RecordFormat versioning;
@@ -101,7 +104,7 @@ public final class Sink {
         private final boolean isBacklog;
         private final boolean needsAll;
         private final long epoch = local.epoch();
-        private final Set<List<RingMember>> ownerSets = new HashSet<>();
+        private final Set<Quorum> quorums = new HashSet<>();
         private final Map<RingMember, List<Entry>> byOwner = new LinkedHashMap<>();
 
         Shipment(LinkedKeyspace keyspace, List<Entry> records, Request.Ship ship) {
@@ -131,7 +134,7 @@ public final class Sink {
         /** A key that moves has two sets of owners. */
         private void add(Entry entry, Replicas replicas) {
             for (ReplicaSet set : replicas.write()) {
-                ownerSets.add(set.list().owners());
+                quorums.add(new Quorum(set.list().owners(), needsAll ? set.copies() : Holdings.needed(set)));
                 for (RingMember owner : set.list().owners()) {
                     List<Entry> own = byOwner.computeIfAbsent(owner, same -> new ArrayList<>());
                     if (own.isEmpty() || own.get(own.size() - 1) != entry) {
@@ -148,32 +151,29 @@ public final class Sink {
         /** The sets of owners of which too few have stored their records. */
         private List<List<RingMember>> lacking(Map<RingMember, Reply> replies) {
             Predicate<RingMember> hasStored = owner -> replies.get(owner) instanceof Reply.Done;
-            return ownerSets.stream()
-                    .filter(owners -> !(needsAll
-                            ? owners.stream().allMatch(hasStored)
-                            : Majority.among(owners, hasStored)
-                                    && local.discounted(owners).isEmpty()))
+            return quorums.stream()
+                    .filter(quorum -> quorum.owners().stream().filter(hasStored).count() < quorum.needed()
+                            || !needsAll && !local.discounted(quorum.owners()).isEmpty())
+                    .map(Quorum::owners)
                     .toList();
         }
 
-        /** A retry cannot reach owners that are down, and would hold up the sender's other arcs. */
+        /** A retry cannot reach owners that are down, and would hold up the sender's other arcs. So would a retry for more than a majority. */
         private Reply shortfall(String name, Map<RingMember, Reply> replies) {
             Predicate<RingMember> hasStored = owner -> replies.get(owner) instanceof Reply.Done;
             List<List<RingMember>> lacking = lacking(replies);
-            List<RingMember> missing = lacking.stream()
-                    .flatMap(List::stream)
-                    .filter(hasStored.negate())
-                    .toList();
-            boolean isMinority = !needsAll
-                    && local.epoch() == epoch
-                    && missing.stream().noneMatch(local::isReachable)
-                    && lacking.stream().allMatch(owners -> owners.stream().anyMatch(hasStored));
-            return isMinority
-                    ? new Reply.Minority(
-                            local.downAmong(
-                                    lacking.stream().flatMap(List::stream).toList()),
-                            List.of())
-                    : refusal(name, replies);
+            Predicate<List<RingMember>> hasMajority = owners -> Majority.among(owners, hasStored)
+                    && local.discounted(owners).isEmpty();
+            Predicate<List<RingMember>> lacksOnlyDown =
+                    owners -> owners.stream().anyMatch(hasStored)
+                            && owners.stream().filter(hasStored.negate()).noneMatch(local::isReachable);
+            if (needsAll || local.epoch() != epoch || !lacking.stream().allMatch(hasMajority.or(lacksOnlyDown))) {
+                return refusal(name, replies);
+            }
+            return Reply.Minority.of(
+                    local.downAmong(lacking.stream().flatMap(List::stream).toList(), hasStored.negate()),
+                    lacking.stream().allMatch(hasMajority),
+                    List.of());
         }
 
         private static Reply refusal(String name, Map<RingMember, Reply> replies) {
