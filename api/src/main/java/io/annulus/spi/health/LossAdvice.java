@@ -4,6 +4,7 @@ import io.annulus.api.cluster.MemberStatus;
 import io.annulus.api.cluster.MemberView;
 import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.RingMember;
+import io.annulus.spi.region.Links;
 import io.annulus.spi.ring.Disposables;
 import io.annulus.spi.ring.RingKeyspaces;
 import java.util.List;
@@ -53,6 +54,9 @@ public record LossAdvice(Ring ring, Set<Long> running) {
                                 .flatMap(List::stream)
                                 .anyMatch(this::isRunningOwner)) {
             return RECOVER;
+        }
+        if (areDisposable && Links.existIn(ring.agreed())) {
+            return IF_LOST + "stop all nodes of this region, start them on empty directories, and add its links again.";
         }
         return areDisposable
                 ? IF_LOST + "new instances start the cluster empty once the seeds no longer list the lost ones."

@@ -5,11 +5,17 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.api.ring.RingState.Standing;
+import io.annulus.rig.sim.SimulatedDns;
+import io.annulus.rig.sim.SimulatedRegion;
+import io.annulus.rig.sim.SimulatedRegions;
 import io.annulus.rig.sim.SimulatedRing;
+import io.annulus.simulator.SimulatedNode;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** A node that has lost members advises only the commands that work in its state. */
@@ -86,6 +92,36 @@ class LossAdviceTest {
         app.ring.until(() -> app.ring.at(1).annulus().isPresent() && app.ring.standing(1) == Standing.CONFLICT);
         assertAdvises(app.ring.explanation(1));
         assertTrue(app.ring.explanation(1).contains("started empty"));
+    }
+
+    @Test
+    void aLinkedRingStartsEmptyOnlyOnceNoNodeKnowsIt() {
+        SimulatedRegions rings = new SimulatedRegions();
+        SimulatedDns dns = new SimulatedDns();
+        SimulatedRegion east = rings.region(
+                "east", SimulatedRing.of(3).set("disposable.members", 3).seams(dns));
+        SimulatedRegion west = rings.region("west", SimulatedRing.of(1));
+        dns.answer(asker -> east.machines(east.running()));
+        east.add(0, Stream.of(SimulatedDns.SEED));
+        rings.link(east, west);
+        east.put("cart", "tea");
+        west.catchUp(east);
+        east.machines(east.founders()).forEach(SimulatedNode::kill);
+        rings.until(() -> east.hasProblem(4, "voters"));
+
+        String advice = east.problems(4, "voters").toString();
+        assertTrue(advice.contains("start them on empty directories, and add its links again"), advice);
+
+        east.node(4).kill();
+        for (SimulatedNode node : east.machines(List.of(1, 2, 3, 4))) {
+            node.wipe();
+            node.moveTo(node.settings().endpoint(), List.of(SimulatedDns.SEED));
+            node.restart();
+        }
+        east.untilAll("the empty start", east::serves);
+        east.add(east.linkTo(west));
+        east.catchUp(west);
+        assertEquals(Set.of("tea"), east.get("cart"));
     }
 
     private static void assertAdvises(String text, String... commands) {
