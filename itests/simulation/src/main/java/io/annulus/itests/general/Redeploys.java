@@ -163,6 +163,10 @@ final class Redeploys {
         List<SimulatedAnnulus> lost = Stream.generate(() -> left.remove(stage.random.nextInt(left.size())))
                 .limit(2 + stage.random.nextInt(left.size() - 2))
                 .toList();
+        // A leave that was interrupted may have taken the survivors out of the ring. That would lose all owners.
+        if (ring.targetMembers().stream().noneMatch(member -> left.contains(region.node(member.node())))) {
+            return;
+        }
         kill(lost);
         stage.ledger.loseMajority(region);
         stage.ledger.release(
