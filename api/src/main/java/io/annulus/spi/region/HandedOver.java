@@ -9,12 +9,10 @@ import java.util.OptionalLong;
 
 /**
  * The last topology change after which this node was found to hold no records of arcs that it does not own. Value {@code handed-over} of the system store: the
- * {@linkplain io.annulus.api.ring.Ring#settledEpoch settled epoch} as a big-endian i64, or {@link #NEVER}. It is written only while the ring has links or {@link Leavers}. Event loop only.
+ * {@linkplain io.annulus.api.ring.Ring#settledEpoch settled epoch} as a big-endian i64. Before the first such finding, it is the complement of the
+ * settled epoch at which the node was first seen as a member. It is written only while the ring has links or {@link Leavers}. Event loop only.
  */
 public final class HandedOver {
-    /** The node has been a member, and has not finished a search for such records yet. */
-    public static final long NEVER = -1;
-
     private static final String NAME = "handed-over";
 
     private HandedOver() {}
@@ -35,8 +33,13 @@ public final class HandedOver {
     }
 
     /** Tells this node from a new one, in case it leaves and joins again before its first handover. Call it while no epoch is stored. */
-    public static void noteMember(SystemStore system) {
-        write(system, NEVER);
+    public static void noteMember(SystemStore system, Ring ring) {
+        write(system, ~ring.settledEpoch());
+    }
+
+    /** Whether no topology change has ended while this data directory belonged to a member, so that it has lost no arcs. */
+    public static boolean isNew(SystemStore system, Ring ring) {
+        return epoch(system).stream().allMatch(epoch -> epoch == ~ring.settledEpoch());
     }
 
     private static void write(SystemStore system, long epoch) {

@@ -70,7 +70,8 @@ public sealed interface Reply {
 
         /** @param hasMajority whether only a greater W was missed */
         public static Minority of(String down, boolean hasMajority, List<Long> sums) {
-            return new Minority(hasMajority ? down + " (in this keyspace, that majority is W owners)" : down, sums);
+            return new Minority(
+                    hasMajority ? down + " (a simple majority is not enough for the keyspace's W)" : down, sums);
         }
 
         @Override

@@ -52,7 +52,7 @@ public sealed interface Request {
         }
     }
 
-    /** Asks which records a majority of their owners does not hold. The reply is {@link Reply.Wanted}. */
+    /** Asks which records too few of their owners hold. The reply is {@link Reply.Wanted}. */
     record Offer(String keyspace, long ticket, List<KeyHash> hashes) implements Request {
         public long bytes() {
             return hashes.stream()
@@ -62,7 +62,7 @@ public sealed interface Request {
     }
 
     /**
-     * Records for a majority of their owners. The reply is {@link Reply.Done}, {@link Reply.PartlyStored} or {@link Reply.Minority}.
+     * Records for a majority of their owners, and at least W. The reply is {@link Reply.Done}, {@link Reply.PartlyStored} or {@link Reply.Minority}.
      *
      * @param ticket from a {@link Reply.Welcome} that the sender had before it read the records
      * @param isBacklog whether they were written in the sender's region a moment ago, or are still in its backlog

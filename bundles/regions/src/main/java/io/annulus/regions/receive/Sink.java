@@ -15,6 +15,7 @@ import io.annulus.spi.version.RecordFormat;
 import io.annulus.spi.version.RecordKinds;
 import io.annulus.support.peer.Majority;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,6 +31,9 @@ public final class Sink {
     private static final long MOST_WAITING_BYTES = 64 << 20;
     private static final long TIMEOUT_MILLIS = 5_000;
 
+    /** Beyond a majority, shipments are retried for an owner that is up until it has been failing for so long. */
+    private static final long PATIENCE_MILLIS = 10_000;
+
     private record Quorum(List<RingMember> owners, int needed) {}
 
     private final LocalRing local;
@@ -37,6 +41,10 @@ public final class Sink {
     private final Members members;
     private final Admission admission;
     private final Races races;
+
+    /** Since when each member that is up has stored nothing that was awaited. */
+    private final Map<RingMember, Long> failingNanos = new HashMap<>();
+
     private long waitingBytes;
 
     public Sink(LocalRing local, RecordFormat versioning, Members members, Admission admission, Races races) {
@@ -128,7 +136,13 @@ public final class Sink {
                             TIMEOUT_MILLIS)
                     .until(replies -> isBacklog && isEnough(replies))
                     .whenDrained(drained)
-                    .start(replies -> reply.accept(isEnough(replies) ? new Reply.Done() : shortfall(name, replies)));
+                    .start(replies -> {
+                        failingNanos
+                                .keySet()
+                                .removeIf(
+                                        owner -> replies.get(owner) instanceof Reply.Done || !local.isReachable(owner));
+                        reply.accept(isEnough(replies) ? new Reply.Done() : shortfall(name, replies));
+                    });
         }
 
         /** A key that moves has two sets of owners. */
@@ -158,16 +172,24 @@ public final class Sink {
                     .toList();
         }
 
-        /** A retry cannot reach owners that are down, and would hold up the sender's other arcs. So would a retry for more than a majority. */
+        /** A retry cannot reach owners that are down, and would hold up the sender's other arcs. */
         private Reply shortfall(String name, Map<RingMember, Reply> replies) {
             Predicate<RingMember> hasStored = owner -> replies.get(owner) instanceof Reply.Done;
             List<List<RingMember>> lacking = lacking(replies);
             Predicate<List<RingMember>> hasMajority = owners -> Majority.among(owners, hasStored)
                     && local.discounted(owners).isEmpty();
-            Predicate<List<RingMember>> lacksOnlyDown =
+            lacking.stream()
+                    .flatMap(List::stream)
+                    .filter(hasStored.negate())
+                    .forEach(owner -> failingNanos.putIfAbsent(owner, local.now()));
+            Predicate<List<RingMember>> isRetryFutile =
                     owners -> owners.stream().anyMatch(hasStored)
-                            && owners.stream().filter(hasStored.negate()).noneMatch(local::isReachable);
-            if (needsAll || local.epoch() != epoch || !lacking.stream().allMatch(hasMajority.or(lacksOnlyDown))) {
+                            && owners.stream()
+                                    .filter(hasStored.negate())
+                                    .filter(local::isReachable)
+                                    .allMatch(owner -> hasMajority.test(owners)
+                                            && local.millisSince(failingNanos.get(owner)) > PATIENCE_MILLIS);
+            if (needsAll || local.epoch() != epoch || !lacking.stream().allMatch(isRetryFutile)) {
                 return refusal(name, replies);
             }
             return Reply.Minority.of(

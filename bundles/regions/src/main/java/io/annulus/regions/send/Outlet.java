@@ -66,7 +66,7 @@ public record Outlet(Peers peers, RegionHost host, RecordFormat versioning, Chan
         return "keyspace '" + keyspace.settings().name() + "' cannot be read: " + cause.getMessage();
     }
 
-    /** Brings some records to a majority of their owners in another region. Used once, on the event loop. */
+    /** Brings some records to their owners in another region. Used once, on the event loop. */
     final class Transfer {
         /** A larger record goes in parts. */
         private static final int PART_BYTES = 4 << 20;

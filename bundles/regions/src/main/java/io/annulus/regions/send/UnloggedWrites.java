@@ -65,8 +65,8 @@ public final class UnloggedWrites {
 
     /** @param sentNanos a time before which the link has sent all that this node has as an owner, if there is one */
     void tick(OptionalLong sentNanos) {
-        if (HandedOver.epoch(system).isEmpty() && isMember()) {
-            HandedOver.noteMember(system);
+        if (HandedOver.epoch(system).isEmpty() && local.members().stream().anyMatch(local::isSelf)) {
+            local.ring().ifPresent(ring -> HandedOver.noteMember(system, ring));
         }
         local.ring().ifPresent(ring -> ring.movement().ifPresent(move -> follow(ring, move, sentNanos)));
         look();
@@ -162,14 +162,7 @@ public final class UnloggedWrites {
         if (settled == 0 || settled == clearedMovement || settled == earlierClearedMovement) {
             return true;
         }
-        // A new node has no other records than those of its arcs, and neither has a member that is being rebuilt on an
-        // empty disk.
         return handed.equals(OptionalLong.of(settled))
-                || local.standing() == Standing.JOINING
-                        && (handed.isEmpty() || handed.getAsLong() == HandedOver.NEVER && isMember());
-    }
-
-    private boolean isMember() {
-        return local.members().stream().anyMatch(local::isSelf);
+                || local.standing() == Standing.JOINING && HandedOver.isNew(system, ring);
     }
 }

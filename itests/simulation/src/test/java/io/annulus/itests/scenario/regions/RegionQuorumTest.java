@@ -45,6 +45,19 @@ class RegionQuorumTest {
         assertWaitsUntil(() -> west.node(3).store().setFull(false));
     }
 
+    @Test
+    void aShortFailureOfOneOwnerCostsNoFullSync() {
+        long synced = east.status(west).lastSyncMillis();
+        west.node(3).store().setFull(true);
+        east.put("cart", "tea");
+        rings.seconds(2);
+        west.node(3).store().setFull(false);
+        rings.seconds(3);
+
+        assertEquals(0, east.status(west).lagMillis());
+        assertEquals(synced, east.status(west).lastSyncMillis());
+    }
+
     private void assertWaitsUntil(Runnable mend) {
         byte[] key = bytes("cart");
         CompletableFuture<String> write = east.service()
