@@ -227,6 +227,7 @@ final class LeaseView extends AbstractCamelClusterView {
         public void onContextStopping(CamelContext context) {
             if (self.isLeader()) {
                 routes().suspendUntilIdle();
+                ShutdownWait.briefly(context, routes()::haveExchanges);
             }
         }
     }

@@ -14,6 +14,7 @@ import org.slf4j.LoggerFactory;
 final class ShutdownWait {
     private static final Logger LOG = LoggerFactory.getLogger(ShutdownWait.class);
     private static final long POLL_MILLIS = 20;
+    private static final long BRIEF_MILLIS = 1_000;
 
     private ShutdownWait() {}
 
@@ -23,24 +24,33 @@ final class ShutdownWait {
     }
 
     static void whileBusy(CamelContext context, String what, BooleanSupplier isBusy) {
-        if (!isBusy.getAsBoolean()) {
-            return;
+        if (isBusy.getAsBoolean() && !endsWithin(timeoutMillis(context), isBusy)) {
+            LOG.warn(
+                    "The exchanges of {} have not ended, and another node may now take over. Camel's shutdown timeout is {} ms.",
+                    what,
+                    timeoutMillis(context));
         }
-        long timeoutMillis = timeoutMillis(context);
+    }
+
+    /** Lets short exchanges end before Camel's shutdown begins, because that sleeps for a whole second if it finds one. */
+    static void briefly(CamelContext context, BooleanSupplier isBusy) {
+        if (isBusy.getAsBoolean()) {
+            endsWithin(Math.min(BRIEF_MILLIS, timeoutMillis(context)), isBusy);
+        }
+    }
+
+    private static boolean endsWithin(long millis, BooleanSupplier isBusy) {
         long start = System.nanoTime();
         try {
-            while (TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start) < timeoutMillis) {
+            while (TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start) < millis) {
                 Thread.sleep(POLL_MILLIS);
                 if (!isBusy.getAsBoolean()) {
-                    return;
+                    return true;
                 }
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        LOG.warn(
-                "The exchanges of {} have not ended, and another node may now take over. Camel's shutdown timeout is {} ms.",
-                what,
-                timeoutMillis);
+        return false;
     }
 }

@@ -20,7 +20,9 @@ import org.apache.camel.cluster.CamelClusterMember;
 import org.apache.camel.cluster.CamelClusterView;
 import org.apache.camel.impl.cluster.ClusteredRoutePolicy;
 import org.apache.camel.support.DefaultExchange;
+import org.apache.camel.support.LifecycleStrategySupport;
 import org.apache.camel.support.SynchronizationAdapter;
+import org.apache.camel.support.service.ServiceHelper;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -111,6 +113,37 @@ class LeaderHandOverTest extends OnThreeNodes {
         second.fence("job").process(next);
         assertTrue(next.getIn().getHeader(AnnulusClusterService.TOKEN, Long.class) > token.get());
         stopped.get();
+    }
+
+    @Test
+    void shortExchangeEndsBeforeCamelWouldSleepASecondForIt() throws Exception {
+        CountDownLatch begun = new CountDownLatch(1);
+        CamelContext leader = camel(
+                routes -> routes.from("master:job:timer:job?delay=0&repeatCount=1")
+                        .process(exchange -> {
+                            begun.countDown();
+                            Await.until(
+                                    "the stop has begun",
+                                    () -> ServiceHelper.isSuspended(exchange.getContext()
+                                            .getRoutes()
+                                            .get(0)
+                                            .getConsumer()));
+                            Await.millis(50);
+                        }),
+                first);
+        cluster.advance(LEASE);
+        begun.await();
+        CompletableFuture<Integer> inFlight = new CompletableFuture<>();
+        leader.addLifecycleStrategy(new LifecycleStrategySupport() {
+            @Override
+            public void onContextStopping(CamelContext context) {
+                inFlight.complete(context.getInflightRepository().size());
+            }
+        });
+
+        begin(Stop.CONTEXT, leader).get();
+
+        assertEquals(0, inFlight.get());
     }
 
     @Test
