@@ -58,7 +58,7 @@ class RegionQuorumTest {
         assertEquals(synced, east.status(west).lastSyncMillis());
     }
 
-    private void assertWaitsUntil(Runnable mend) {
+    private void assertWaitsUntil(Runnable endFault) {
         byte[] key = bytes("cart");
         CompletableFuture<String> write = east.service()
                 .awaitWrite("west", KEYSPACE, key, east.put("cart", "tea"), LATE)
@@ -72,7 +72,7 @@ class RegionQuorumTest {
         assertTrue(east.status(west).lagMillis() > 0);
         assertHas(east.status(west).problem(), "[west3]");
 
-        mend.run();
+        endFault.run();
         rings.until(() -> write.isDone() || all.isDone());
         assertTrue(west.holds(3, key));
         rings.await(write);
