@@ -17,6 +17,7 @@ import io.annulus.spi.ring.Generation;
 import io.annulus.spi.ring.RingKeyspaces;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -124,8 +125,12 @@ final class Healer {
         unreadable.follow(underway);
     }
 
-    /** Those that get a turn go to the back, so that ranges which fail again and again starve no other. */
+    /**
+     * Those that get a turn go to the back, so that ranges which fail again and again starve no other. Those that end in doubt go
+     * first: if an operator accepts that doubt before their turn, they must raise it again.
+     */
     private void goOn() {
+        underway.sort(Comparator.comparing(healing -> !healing.endsInDoubt()));
         long free = environment.config().parallelRanges()
                 - underway.stream().filter(RangeHealing::isBusy).count();
         for (RangeHealing healing : List.copyOf(underway)) {

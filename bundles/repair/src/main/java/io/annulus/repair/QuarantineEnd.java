@@ -69,17 +69,19 @@ final class QuarantineEnd {
     private void join(Span rest) {
         copier.pacer().await(() -> {
             if (!closed) {
+                int charged = copier.chargePage();
                 PageReader.read(
                         environment.loop(),
                         environment.remainsOf(table.name()),
                         rest,
-                        copier.chargePage(),
-                        Completion.of(page -> write(rest, page), failure -> end(false)));
+                        charged,
+                        Completion.of(page -> write(rest, page, charged), failure -> end(false)));
             }
         });
     }
 
-    private void write(Span rest, Page page) {
+    private void write(Span rest, Page page, int charged) {
+        copier.took(Page.bytesOf(page.entries()), charged);
         if (closed) {
             return;
         }

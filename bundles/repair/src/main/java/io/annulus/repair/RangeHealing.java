@@ -95,6 +95,11 @@ final class RangeHealing {
         return !over && (finishing || pass.isPresent());
     }
 
+    /** Whether nothing is left to copy, and it ends once its doubt is stored. */
+    boolean endsInDoubt() {
+        return task.isInDoubt();
+    }
+
     /** The healings that take its place; only this one unless its range has to be split. */
     List<RangeHealing> parts() {
         List<RangeTask> parts = task.parts();

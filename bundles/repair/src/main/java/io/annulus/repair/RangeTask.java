@@ -121,7 +121,8 @@ final class RangeTask {
                 && sources.stream().allMatch(source -> source.isEnded() && source.flaw() != Flaw.NOT_ADMITTED);
     }
 
-    private boolean isInDoubt() {
+    /** Whether all is copied, and the range can only end in doubt. */
+    boolean isInDoubt() {
         return isFinallyUnprovable() && hasReadableCopy();
     }
 

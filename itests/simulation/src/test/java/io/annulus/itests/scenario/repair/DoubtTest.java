@@ -26,6 +26,7 @@ import io.annulus.itests.scenario.FilledKeys;
 import io.annulus.itests.scenario.OldVersion;
 import io.annulus.itests.simulation.StoreKind;
 import io.annulus.rig.sim.SimulatedRing;
+import io.annulus.spi.loop.Budget;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -82,26 +83,43 @@ class DoubtTest {
 
     @Test
     void twoOwnersThatLoseAllTheirSSTablesAreRefilledByTheThird() throws IOException {
-        cluster = SimulatedRing.of(3).storage(StoreKind.LSM::useIn).start();
-        fill(cluster, KEYS, 300);
-        for (int i : List.of(1, 2)) {
-            cluster.node(i).stop();
-            lsm(cluster, i).files().powerOn();
-            for (String file : lsm(cluster, i).files().contents().keySet()) {
-                if (file.endsWith(".sst")) {
-                    lsm(cluster, i).files().overwrite(file, new byte[0]);
-                }
-            }
-        }
-        cluster.node(1).restart();
-        cluster.node(2).restart();
-        cluster.awaitAllUp();
+        emptyTheSSTablesOfTwoOwners();
 
         awaitRepaired();
 
         assertEquals(cluster.table(3).keys(), cluster.table(1).keys());
         assertEquals(cluster.table(3).keys(), cluster.table(2).keys());
         assertEquals(1, doubts().ranges().get(cluster.id(1)).size());
+    }
+
+    @Test
+    void aSlowRepairEndsItsRangesOneByOneWhileLossesAreAccepted() throws IOException {
+        emptyTheSSTablesOfTwoOwners();
+        Budget budget = cluster.node(1).loop().background();
+        long accepted = 0;
+        int seconds = 0;
+        for (;
+                seconds < 300
+                        && !cluster.node(1).storage().integrity().quarantined().isEmpty();
+                seconds++) {
+            for (int i = 0; i < 5; i++) {
+                cluster.node(1).run(() -> {
+                    budget.noteClients(cluster.node(1).time().nanos(), 10_000_000, 1_000);
+                    budget.spend(Budget.Job.COMPACTION, 4 << 20);
+                    budget.spend(Budget.Job.ANTI_ENTROPY, 300 << 10);
+                });
+                cluster.world.runFor(Duration.ofMillis(200));
+            }
+            DoubtReport report = cluster.call(3, cluster.repairs(3)::acceptLoss);
+            int bits = cluster.ring(1).arcBits();
+            accepted += report.ranges().get(cluster.id(1)).stream()
+                    .mapToInt(range -> range.last().arc(bits) - range.first().arc(bits) + 1)
+                    .sum();
+        }
+
+        long healed = cluster.repairs(1).status().healed();
+        assertTrue(accepted < 2 * healed, accepted + " acceptances for " + healed + " ranges");
+        assertTrue(seconds < 6, "the repair took " + seconds + " s");
     }
 
     @Test
@@ -256,6 +274,23 @@ class DoubtTest {
         old.upgrade(cluster);
         awaitRepaired();
         assertFilled(cluster, 1, KEYS);
+    }
+
+    private void emptyTheSSTablesOfTwoOwners() throws IOException {
+        cluster = SimulatedRing.of(3).storage(StoreKind.LSM::useIn).start();
+        fill(cluster, KEYS, 300);
+        for (int i : List.of(1, 2)) {
+            cluster.node(i).stop();
+            lsm(cluster, i).files().powerOn();
+            for (String file : lsm(cluster, i).files().contents().keySet()) {
+                if (file.endsWith(".sst")) {
+                    lsm(cluster, i).files().overwrite(file, new byte[0]);
+                }
+            }
+        }
+        cluster.node(1).restart();
+        cluster.node(2).restart();
+        cluster.awaitAllUp();
     }
 
     private void filled(int nodes) {
