@@ -35,7 +35,7 @@ public record LossAdvice(Ring ring, Set<Long> running) {
                         .collect(Collectors.toSet()));
     }
 
-    /** One sentence. It may look at every arc, so ask only when there is something to report. */
+    /** It may look at every arc, so ask only when there is something to report. */
     public String text() {
         boolean areDisposable = areMissingDisposable();
         if (hasMajority(ring.voters())) {
@@ -56,7 +56,8 @@ public record LossAdvice(Ring ring, Set<Long> running) {
             return RECOVER;
         }
         if (areDisposable && Links.existIn(ring.agreed())) {
-            return IF_LOST + "stop all nodes of this region, start them on empty directories, and add its links again.";
+            return IF_LOST
+                    + "stop all nodes of this region, start them on new directories, and add its links again. Keep the old directories, which may hold unsent writes.";
         }
         return areDisposable
                 ? IF_LOST + "new instances start the cluster empty once the seeds no longer list the lost ones."

@@ -110,7 +110,7 @@ class LossAdviceTest {
         rings.until(() -> east.hasProblem(4, "voters"));
 
         String advice = east.problems(4, "voters").toString();
-        assertTrue(advice.contains("start them on empty directories, and add its links again"), advice);
+        assertTrue(advice.contains("new directories, and add its links again. Keep the old"), advice);
 
         east.node(4).kill();
         for (SimulatedNode node : east.machines(List.of(1, 2, 3, 4))) {
