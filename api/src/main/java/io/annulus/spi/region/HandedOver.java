@@ -10,7 +10,7 @@ import java.util.OptionalLong;
 /**
  * The last topology change after which this node was found to hold no records of arcs that it does not own. Value {@code handed-over} of the system store: the
  * {@linkplain io.annulus.api.ring.Ring#settledEpoch settled epoch} as a big-endian i64. Before the first such finding, it is the complement of the
- * settled epoch at which the node was first seen as a member. It is written only while the ring has links or {@link Leavers}. Event loop only.
+ * settled epoch of a ring in which the node was a member. It is written when the node goes, and while the ring has links or {@link Leavers}. Event loop only.
  */
 public final class HandedOver {
     private static final String NAME = "handed-over";
@@ -32,9 +32,11 @@ public final class HandedOver {
         }
     }
 
-    /** Tells this node from a new one, in case it leaves and joins again before its first handover. Call it while no epoch is stored. */
+    /** Tells this node from a new one, in case it leaves and joins again before its first handover. */
     public static void noteMember(SystemStore system, Ring ring) {
-        write(system, ~ring.settledEpoch());
+        if (epoch(system).isEmpty()) {
+            write(system, ~ring.settledEpoch());
+        }
     }
 
     /** Whether no topology change has ended while this data directory belonged to a member, so that it has lost no arcs. */

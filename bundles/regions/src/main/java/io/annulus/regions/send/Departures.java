@@ -15,7 +15,9 @@ import io.annulus.regions.local.Members;
 import io.annulus.regions.message.Reply.Presence;
 import io.annulus.regions.message.Request;
 import io.annulus.regions.message.Utf8;
+import io.annulus.spi.region.HandedOver;
 import io.annulus.spi.region.Links;
+import io.annulus.spi.ring.Leavers;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,7 +28,8 @@ import java.util.stream.Collectors;
 
 /**
  * The former members that have not yet said that they hold no write which the links lack. One that left is awaited even while it is down. One that
- * was removed while it was down is awaited only while it is up, because its removal accepted the loss. Owned by the event loop.
+ * was removed while it was down is awaited only while it is up, because its removal accepted the loss. So is one that went before the ring had
+ * a link, unless it is still among the {@link Leavers} then. Owned by the event loop.
  *
  * <p>Value {@code departed} of the system store, in UTF-8: a line for each node with the epoch at which it was gone, whether it was up then, and its
  * name, separated by spaces.
@@ -47,8 +50,7 @@ public final class Departures {
     private final Members members;
     private final Map<NodeId, Departure> open = new LinkedHashMap<>();
     private final Set<NodeId> asking = new HashSet<>();
-    private List<RingMember> known = List.of();
-    private long knownEpoch;
+    private Optional<Ring> known = Optional.empty();
     private long departedNanos;
     private long askedNanos;
     private boolean isStored = true;
@@ -71,17 +73,38 @@ public final class Departures {
 
     /** Call it for every ring. */
     public void follow(Ring ring) {
-        if (ring.epoch() == knownEpoch) {
+        if (known.filter(before -> before.epoch() == ring.epoch()).isPresent()) {
             return;
         }
         Set<NodeId> now = ring.members().stream().map(RingMember::node).collect(Collectors.toSet());
         isStored &= !open.keySet().removeAll(now);
-        if (ring.featureLevel() >= FeatureLevel.THIRD && Links.existIn(ring.agreed())) {
-            known.stream().filter(member -> !now.contains(member.node())).forEach(member -> add(member, ring.epoch()));
+        if (ring.featureLevel() >= FeatureLevel.THIRD) {
+            known.ifPresent(before -> compare(before, ring, now));
         }
-        known = ring.members();
-        knownEpoch = ring.epoch();
-        store();
+        known = Optional.of(ring);
+        if (Links.existIn(ring.agreed()) || system.read(NAME).isPresent()) {
+            store();
+        }
+    }
+
+    private void compare(Ring before, Ring ring, Set<NodeId> now) {
+        boolean isLinked = Links.existIn(ring.agreed());
+        for (RingMember member : before.members()) {
+            if (now.contains(member.node())) {
+                continue;
+            }
+            if (local.isSelf(member)) {
+                HandedOver.noteMember(system, before);
+            } else {
+                add(member.node(), new Departure(ring.epoch(), isLinked && !isDown(member.node())));
+            }
+        }
+        if (isLinked && !Links.existIn(before.agreed())) {
+            new Leavers(ring.agreed())
+                    .jobs().keySet().stream()
+                            .filter(node -> !now.contains(node) && !node.equals(local.self()))
+                            .forEach(node -> add(node, new Departure(ring.epoch(), true)));
+        }
     }
 
     public void tick() {
@@ -123,17 +146,14 @@ public final class Departures {
                 .findFirst();
     }
 
-    private void add(RingMember member, long epoch) {
-        if (local.isSelf(member)) {
-            return;
-        }
+    private void add(NodeId former, Departure departure) {
         if (open.size() >= MOST) {
             open.remove(open.keySet().stream()
                     .filter(node -> !open.get(node).wasUp())
                     .findFirst()
                     .orElse(open.keySet().iterator().next()));
         }
-        open.put(member.node(), new Departure(epoch, !isDown(member.node())));
+        open.put(former, departure);
         departedNanos = local.now();
         isStored = false;
     }

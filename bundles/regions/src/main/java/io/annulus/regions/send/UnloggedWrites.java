@@ -158,11 +158,10 @@ public final class UnloggedWrites {
 
     private boolean isHandedOver(Ring ring) {
         long settled = ring.settledEpoch();
-        OptionalLong handed = HandedOver.epoch(system);
         if (settled == 0 || settled == clearedMovement || settled == earlierClearedMovement) {
             return true;
         }
-        return handed.equals(OptionalLong.of(settled))
+        return HandedOver.epoch(system).equals(OptionalLong.of(settled))
                 || local.standing() == Standing.JOINING && HandedOver.isNew(system, ring);
     }
 }

@@ -29,6 +29,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -78,11 +79,13 @@ class RegionCatchUpTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void aNodeThatHasLeftWithHintsIsAwaitedUntilItReturnsOrItsLossIsAccepted(boolean returns) {
+    @CsvSource({"true, true", "false, true", "true, false", "false, false"})
+    void aNodeThatHasLeftWithHintsIsAwaitedUntilItReturnsOrItsLossIsAccepted(boolean returns, boolean linksFirst) {
         SimulatedRegion east = rings.region("east", carts(3, KeyspaceSettings.of(KEYSPACE, KeyspaceMode.CAUSAL, 1)));
         SimulatedRegion west = rings.region("west", carts(1));
-        rings.link(east, west);
+        if (linksFirst) {
+            rings.link(east, west);
+        }
         String key = keyWhere(east, owners -> owners.contains(1));
         east.isolate(3);
         rings.seconds(10);
@@ -92,6 +95,11 @@ class RegionCatchUpTest {
         rings.until(() -> east.annulus(1).status().membersUp() == 3);
         east.commit(new RingChange.Leave(east.id(3)));
         rings.until(() -> east.ring(1).members().size() == 2);
+        if (!linksFirst) {
+            east.add(east.linkTo(west));
+            west.add(west.linkTo(east));
+            rings.seconds(30);
+        }
         assertHas(west.failToCatchUp(east), "did not catch up");
 
         east.node(3).crash();

@@ -17,7 +17,7 @@ import java.util.HexFormat;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A member that is being rebuilt is an old and a new owner at once, so it alone can acknowledge a write with W = 1. */
 class RegionReadmissionTest {
@@ -50,15 +50,23 @@ class RegionReadmissionTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void anAmnesiacThatIsRemovedAndJoinsAgainStillOwesItsWrites(boolean restarts) {
-        rings.link(east, west);
+    @CsvSource({"true, true", "false, true", "true, false", "false, false"})
+    void anAmnesiacThatIsRemovedAndJoinsAgainStillOwesItsWrites(boolean restarts, boolean linksFirst) {
+        if (linksFirst) {
+            rings.link(east, west);
+        }
         east.loseDisk(3);
         rings.seconds(5);
         rings.drop(Verb.HANDOVER_REQUEST);
         east.put(3, "cart", "tea", WriteOptions.acks(3));
         east.commit(new RingChange.Remove(east.id(3)));
         rings.until(() -> east.ring(1).members().size() == 2);
+        if (!linksFirst) {
+            east.add(east.linkTo(west));
+            west.add(west.linkTo(east));
+            rings.seconds(30);
+            assertHas(west.failToCatchUp(east), "did not catch up");
+        }
         if (restarts) {
             east.powerCycle(3);
             rings.seconds(5);
