@@ -126,7 +126,8 @@
     <annulus.metatype.skip>true</annulus.metatype.skip>
     <!-- How many simulator seeds the build runs. -->
     <annulus.simulation.runs>200</annulus.simulation.runs>
-    <annulus.general.runs>20</annulus.general.runs>
+    <annulus.general.runs>10</annulus.general.runs>
+    <excludedGroups>thorough</excludedGroups>
     <annulus.checks>${maven.multiModuleProjectDirectory}/.mvn/checks</annulus.checks>
 
     <aeron.version>1.51.0</aeron.version>
@@ -1015,18 +1016,18 @@
       <properties>
         <skipITs>true</skipITs>
         <annulus.simulation.runs>20</annulus.simulation.runs>
-        <annulus.general.runs>10</annulus.general.runs>
-        <excludedGroups>slow</excludedGroups>
+        <excludedGroups>slow,thorough</excludedGroups>
         <surefire.excludesFile>${annulus.checks}/slow-tests.txt</surefire.excludesFile>
         <maven.source.skip>true</maven.source.skip>
         <maven.javadoc.skip>true</maven.javadoc.skip>
       </properties>
     </profile>
     <profile>
-      <!-- The same tests with more seeds and repetitions; see docs/contributing.md. -->
+      <!-- Planted bugs, and more seeds and repetitions; see docs/contributing.md. -->
       <id>thorough</id>
       <properties>
         <annulus.general.runs>200</annulus.general.runs>
+        <excludedGroups />
       </properties>
       <build>
         <plugins>
@@ -1035,7 +1036,6 @@
             <artifactId>maven-surefire-plugin</artifactId>
             <configuration>
               <systemPropertyVariables>
-                <annulus.control.seeds>10</annulus.control.seeds>
                 <annulus.damaged.messages>20000</annulus.damaged.messages>
                 <annulus.proof.modelLives>400</annulus.proof.modelLives>
               </systemPropertyVariables>

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The checkers of backups and restores find planted bugs. */
-@Tag("slow")
+@Tag("thorough")
 class BackupCheckersTest {
     private static final int MOST_SEEDS = 40;
 

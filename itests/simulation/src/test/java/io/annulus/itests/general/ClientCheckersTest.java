@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Plants a bug into one call of the API, which the clients of its ingredient must find. */
-@Tag("slow")
+@Tag("thorough")
 class ClientCheckersTest {
 
     private static final int MOST_SEEDS = 20;

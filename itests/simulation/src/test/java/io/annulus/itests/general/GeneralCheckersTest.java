@@ -28,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The checkers of the general simulation find planted bugs. To keep this quick, the seeds draw only the ingredients that a bug needs. */
-@Tag("slow")
+@Tag("thorough")
 @Execution(ExecutionMode.CONCURRENT)
 class GeneralCheckersTest {
 

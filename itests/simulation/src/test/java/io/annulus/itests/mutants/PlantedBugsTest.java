@@ -17,6 +17,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -24,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The judges find each planted bug within its budget of seeds, and nothing where there is none: in up to 3 seeds, or with
+ * The judges find each planted bug within its budget of seeds, and nothing where there is none: in up to 10 seeds, or with
  * {@code -Dannulus.control.seeds=N} in up to N. Of runs whose ring
  * changes, {@code -Dannulus.moving.seeds=N} asks for more.
  */
@@ -32,7 +33,7 @@ final class PlantedBugsTest {
 
     private static final int LEAST_BUGS = 24;
 
-    private static final int MOST_CONTROL_SEEDS = Integer.getInteger("annulus.control.seeds", 3);
+    private static final int MOST_CONTROL_SEEDS = Integer.getInteger("annulus.control.seeds", 10);
     private static final int MOVING_SEEDS = Integer.getInteger("annulus.moving.seeds", 5);
 
     /** A seed repeats exactly, so bugs that share circumstances share their runs without a bug. */
@@ -51,6 +52,7 @@ final class PlantedBugsTest {
     }
 
     @Execution(ExecutionMode.CONCURRENT)
+    @Tag("thorough")
     @ParameterizedTest
     @MethodSource("bugs")
     void isFoundByItsJudgeWithinTheBudget(PlantedBug bug) {
@@ -71,6 +73,7 @@ final class PlantedBugsTest {
     }
 
     @Execution(ExecutionMode.CONCURRENT)
+    @Tag("thorough")
     @ParameterizedTest
     @MethodSource("controls")
     void nothingIsFoundWithoutABug(PlantedBug bug) {
