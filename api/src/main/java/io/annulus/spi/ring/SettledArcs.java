@@ -8,6 +8,7 @@ import io.annulus.api.ring.Token;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /**
  * The arcs in which housekeeping that began under one ring may remove data: those that have kept their owners and are not moving. Immutable.
@@ -38,10 +39,19 @@ public record SettledArcs(Ring since) {
 
     /** Whether a ring differs at most by votes that move no data and change no rule. Work that depends on the whole ring may then go on. */
     public boolean areUnchangedIn(Ring now) {
+        return areUnchangedIn(now, UnaryOperator.identity());
+    }
+
+    /** The same for the repair of corrupt ranges, whose own doubts make an operator accept losses. */
+    public boolean areUnchangedButForLossesIn(Ring now) {
+        return areUnchangedIn(now, agreed -> agreed.withoutAll("accepted-loss/").withoutAll("lease-break/"));
+    }
+
+    private boolean areUnchangedIn(Ring now, UnaryOperator<AgreedValues> relevant) {
         return now.epoch() == since.epoch()
                 || since.featureLevel() >= FeatureLevel.THIRD
                         && since.hasSameTopology(now)
-                        && haveSameRules(now.agreed(), since.agreed());
+                        && haveSameRules(relevant.apply(now.agreed()), relevant.apply(since.agreed()));
     }
 
     /** Whether the arc of a token was settled when the work began. */

@@ -116,7 +116,7 @@ final class RangeHealing {
         boolean isGone = unreadable()
                 .filter(range -> environment.corruptWithin(range).isEmpty() || end.hasNewDamage())
                 .isPresent();
-        if (isGone || !over && !new SettledArcs(since).areUnchangedIn(ring)) {
+        if (isGone || !over && !new SettledArcs(since).areUnchangedButForLossesIn(ring)) {
             close();
         }
         return over;

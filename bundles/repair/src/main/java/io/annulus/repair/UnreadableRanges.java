@@ -26,7 +26,7 @@ final class UnreadableRanges {
     /** Replaced by the event loop, read by any thread. */
     private volatile List<KeyspaceRange> listed = List.of();
 
-    /** Like the listed ranges, these outlast their repairs, which the vote on a loss restarts. */
+    /** Like the listed ranges, these outlast their repairs, which a change of the ring restarts. */
     private List<KeyspaceRange> givenUp = List.of();
 
     UnreadableRanges(LossDesk losses) {

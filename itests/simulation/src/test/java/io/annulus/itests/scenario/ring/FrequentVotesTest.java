@@ -1,22 +1,30 @@
 package io.annulus.itests.scenario.ring;
 
+import static io.annulus.rig.sim.SimulatedRing.KEYSPACE;
+import static io.annulus.rig.sim.TestData.bytes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.annulus.api.KeyspaceSettings;
+import io.annulus.api.admin.KeyspaceRange;
 import io.annulus.api.admin.Problem;
 import io.annulus.api.message.SumsRequest;
 import io.annulus.api.message.Verb;
 import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.RingService;
+import io.annulus.api.ring.Token;
 import io.annulus.itests.scenario.FilledKeys;
 import io.annulus.rig.sim.RingSetup;
 import io.annulus.rig.sim.SimulatedRing;
 import io.annulus.simulator.SimulatedNode;
+import io.annulus.spi.consensus.AcceptedLosses;
+import io.annulus.spi.consensus.LeaseBreaks;
 import io.annulus.testkit.wiring.Seams;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -87,6 +95,27 @@ class FrequentVotesTest {
         cluster.drop(Verb.COPY_REPLY);
         cluster.commit(cluster.joining(5));
         assertTrue(holdsDespiteVotes("backup", String::valueOf, () -> cluster.hasProblem(1, Problem.JOB)));
+    }
+
+    @Test
+    void repairOfDecidedKeysOutlastsTheAcceptanceOfOtherLosses() {
+        cluster = setup.keyspaces(KeyspaceSettings.ofLinearizable(KEYSPACE, 4)).start();
+        cluster.await(cluster.keyspace(1).put(bytes("key"), bytes("value")));
+        cluster.seconds(1);
+        assertTrue(cluster.node(1).store().corruptRecords(Token.of(bytes("key")).high()));
+        List<KeyspaceRange> lost =
+                List.of(new KeyspaceRange(KEYSPACE, Token.of(bytes("other")), Token.of(bytes("other"))));
+
+        for (int i = 0; i < 10; i++) {
+            cluster.<Ring>call(1, done -> services.get(cluster.node(1))
+                    .agree(
+                            ring -> new LeaseBreaks(AcceptedLosses.with(ring.agreed(), ring.epoch() + 1, lost))
+                                    .withBreak(ring.epoch() + 1, lost),
+                            done));
+            cluster.world.runFor(BETWEEN_VOTES);
+        }
+
+        assertEquals(1, cluster.repairs(1).status().healed());
     }
 
     private void beginSlowCleanup() {
