@@ -1,18 +1,15 @@
 package io.annulus.repair;
 
 import io.annulus.api.admin.DoubtReport;
-import io.annulus.api.admin.FeatureLevel;
 import io.annulus.api.admin.KeyspaceRange;
 import io.annulus.api.cluster.MemberView;
 import io.annulus.api.cluster.NodeId;
 import io.annulus.api.message.DoubtReply;
-import io.annulus.api.message.DoubtRequest;
 import io.annulus.api.message.Message;
 import io.annulus.api.message.ReplicaStatus;
 import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.RingMember;
 import io.annulus.api.runtime.Completion;
-import io.annulus.api.runtime.Sender;
 import io.annulus.spi.repair.KeyspaceRanges;
 import io.annulus.support.loop.Steps;
 import io.annulus.support.peer.Calls;
@@ -25,23 +22,13 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 
-/** Tells other nodes where this one may lack acknowledged writes, and lists or accepts the doubts of all members. Event loop. */
+/** Tells other nodes where this one may lack acknowledged writes, and asks all members about theirs. Event loop. */
 record DoubtDesk(RepairEnvironment environment, Calls<DoubtReply> requests, ServedKeyspaces served) {
 
     private static final int TIMEOUT_MILLIS = 3_000;
 
     /** Most gaps that are named in one range; it is split at each of them. */
     private static final int MOST_GAPS = 64;
-
-    void onRequest(Sender from, DoubtRequest request) {
-        answer(request, reply -> environment.messenger().send(from.endpoint(), reply));
-    }
-
-    /** Lists or accepts the ranges that the nodes themselves hold in doubt. */
-    void askAll(boolean accept, Completion<DoubtReport> completion) {
-        FeatureLevel.require(environment.requireRing(), FeatureLevel.SECOND, "Serving ranges in doubt");
-        survey(id -> new DoubtRequest(id, Optional.empty(), accept), this::answer, completion);
-    }
 
     /** Sends a request to all other nodes, and has this one answer it too. */
     <R extends Message> void survey(
@@ -83,26 +70,8 @@ record DoubtDesk(RepairEnvironment environment, Calls<DoubtReply> requests, Serv
         return new DoubtReport(ranges, unanswered);
     }
 
-    private void answer(DoubtRequest request, Consumer<DoubtReply> receiver) {
-        long id = request.requestId();
-        if (request.within().isPresent()) {
-            receiver.accept(gaps(id, request.within().get()));
-        } else if (request.accept()) {
-            environment
-                    .doubts()
-                    .remove(
-                            environment.doubts().all(),
-                            Completion.of(
-                                    accepted -> receiver.accept(new DoubtReply(id, ReplicaStatus.DONE, accepted)),
-                                    failure -> receiver.accept(new DoubtReply(id, ReplicaStatus.FAILED, List.of()))));
-        } else {
-            receiver.accept(
-                    new DoubtReply(id, ReplicaStatus.DONE, environment.doubts().all()));
-        }
-    }
-
     /** Corrupt ranges and those in doubt are named apart: only the latter can be copied from. */
-    private DoubtReply gaps(long id, KeyspaceRange within) {
+    DoubtReply gaps(long id, KeyspaceRange within) {
         List<KeyspaceRange> corrupt = environment.corruptWithin(within);
         List<KeyspaceRange> gaps = new ArrayList<>(KeyspaceRanges.limited(KeyspaceRanges.merged(corrupt), MOST_GAPS));
         gaps.addAll(KeyspaceRanges.limited(environment.doubts().within(within), MOST_GAPS));

@@ -2,21 +2,29 @@ package io.annulus.repair;
 
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.admin.DoubtReport;
+import io.annulus.api.admin.FeatureLevel;
 import io.annulus.api.admin.KeyspaceRange;
 import io.annulus.api.admin.Problem;
 import io.annulus.api.cluster.NodeId;
+import io.annulus.api.message.DoubtReply;
+import io.annulus.api.message.DoubtRequest;
+import io.annulus.api.message.ReplicaStatus;
 import io.annulus.api.ring.Ring;
 import io.annulus.api.runtime.Completion;
+import io.annulus.api.runtime.Sender;
 import io.annulus.spi.consensus.AcceptedLosses;
 import io.annulus.spi.consensus.ForeignHolders;
 import io.annulus.spi.consensus.LeaseBreaks;
 import io.annulus.spi.consensus.LostArcs;
+import io.annulus.spi.repair.Doubts;
 import io.annulus.spi.repair.KeyspaceRanges;
 import io.annulus.spi.ring.AgreedValues;
 import io.annulus.support.loop.Completions;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -26,12 +34,11 @@ import java.util.stream.Stream;
 record LossDesk(RepairEnvironment environment, DoubtDesk nodes) {
 
     void doubts(Completion<DoubtReport> completion) {
-        nodes.askAll(
-                false, Completions.then(completion, own -> completion.onResult(with(own, lost(environment.agreed())))));
+        askAll(false, Completions.then(completion, own -> completion.onResult(with(own, lost(environment.agreed())))));
     }
 
     void acceptLoss(Completion<DoubtReport> completion) {
-        nodes.askAll(false, Completions.then(completion, own -> accept(own, completion)));
+        askAll(false, Completions.then(completion, own -> accept(own, completion)));
     }
 
     void confirmHoldersStopped(Completion<Long> completion) {
@@ -54,11 +61,38 @@ record LossDesk(RepairEnvironment environment, DoubtDesk nodes) {
                 .toList();
     }
 
+    void onRequest(Sender from, DoubtRequest request) {
+        answer(request, reply -> environment.messenger().send(from.endpoint(), reply));
+    }
+
+    /** Lists or accepts the ranges that the nodes themselves hold in doubt. */
+    private void askAll(boolean accept, Completion<DoubtReport> completion) {
+        FeatureLevel.require(environment.requireRing(), FeatureLevel.SECOND, "Serving ranges in doubt");
+        nodes.survey(id -> new DoubtRequest(id, Optional.empty(), accept), this::answer, completion);
+    }
+
+    private void answer(DoubtRequest request, Consumer<DoubtReply> receiver) {
+        long id = request.requestId();
+        Completion<List<KeyspaceRange>> reply = Completion.of(
+                ranges -> receiver.accept(new DoubtReply(id, ReplicaStatus.DONE, ranges)),
+                failure -> receiver.accept(new DoubtReply(id, ReplicaStatus.FAILED, List.of())));
+        Doubts doubts = environment.doubts();
+        if (request.within().isPresent()) {
+            receiver.accept(nodes.gaps(id, request.within().get()));
+        } else if (request.accept()) {
+            // The sender's break lacks the doubts that arose after its survey, or whose list it missed.
+            record(doubts.all(), Completions.then(reply, recorded -> doubts.remove(recorded, reply)));
+        } else {
+            reply.onResult(doubts.all());
+        }
+    }
+
+    /** Nodes of earlier releases record no break themselves, so this one does it for all. */
     private void accept(DoubtReport own, Completion<DoubtReport> completion) {
         List<KeyspaceRange> corrupt = decided(own.ranges().values().stream().flatMap(List::stream));
         List<KeyspaceRange> lost = lost(environment.agreed());
-        Runnable onNodes = () ->
-                nodes.askAll(true, Completions.then(completion, accepted -> completion.onResult(with(accepted, lost))));
+        Runnable onNodes =
+                () -> askAll(true, Completions.then(completion, accepted -> completion.onResult(with(accepted, lost))));
         if (corrupt.isEmpty() && lost.isEmpty()) {
             onNodes.run();
         } else {

@@ -39,7 +39,6 @@ public final class Repair implements Repairs {
     private final MissingKeyspaces missing;
     private final MissingCopies missingCopies;
     private final Asking asking;
-    private final DoubtDesk doubts;
     private final LossDesk losses;
     private final UnreadableRanges unreadable;
     private final HandoverHandler handovers;
@@ -79,8 +78,7 @@ public final class Repair implements Repairs {
         this.sums = new SumSource(environment, served, trees);
         this.scrubber = new Scrubber(environment, trees);
         this.auditor = new Auditor(copier, served, shares, trees);
-        this.doubts = new DoubtDesk(environment, asking.doubts(), served);
-        this.losses = new LossDesk(environment, doubts);
+        this.losses = new LossDesk(environment, new DoubtDesk(environment, asking.doubts(), served));
         this.unreadable = new UnreadableRanges(losses);
         this.healer = new Healer(copier, served, shares, unreadable);
         this.handovers = new HandoverHandler(copier, served);
@@ -234,7 +232,7 @@ public final class Repair implements Repairs {
         } else if (message instanceof SumsReply reply) {
             asking.sums().answer(from.node(), reply.requestId(), reply);
         } else if (message instanceof DoubtRequest request) {
-            doubts.onRequest(from, request);
+            losses.onRequest(from, request);
         } else if (message instanceof UnreadableRequest request) {
             unreadable.answer(request, reply -> environment.messenger().send(from.endpoint(), reply));
         } else if (message instanceof DoubtReply reply) {

@@ -14,18 +14,21 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.api.CorruptRangeException;
 import io.annulus.api.Guarantee;
+import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.ReadOptions;
 import io.annulus.api.ReadResult;
 import io.annulus.api.WriteOptions;
 import io.annulus.api.admin.DoubtReport;
 import io.annulus.api.admin.KeyspaceRange;
 import io.annulus.api.message.CopyRequest;
+import io.annulus.api.message.DoubtReply;
 import io.annulus.api.message.Verb;
 import io.annulus.api.ring.RingChange;
 import io.annulus.itests.scenario.FilledKeys;
 import io.annulus.itests.scenario.OldVersion;
 import io.annulus.itests.simulation.StoreKind;
 import io.annulus.rig.sim.SimulatedRing;
+import io.annulus.spi.consensus.LeaseBreaks;
 import io.annulus.spi.loop.Budget;
 import java.io.IOException;
 import java.time.Duration;
@@ -182,6 +185,35 @@ class DoubtTest {
         assertEquals(
                 Map.of(cluster.id(1), List.of(), cluster.id(2), only(key(0)), cluster.id(3), List.of()),
                 doubts().ranges());
+    }
+
+    @Test
+    void aDoubtThatArisesDuringTheAcceptanceBreaksLeasesToo() {
+        cluster = SimulatedRing.of(3)
+                .keyspaces(KeyspaceSettings.ofLinearizable(KEYSPACE, 3))
+                .start();
+        cluster.node(1).run(() -> cluster.node(1)
+                .storage()
+                .integrity()
+                .doubts()
+                .add(only("early").get(0)));
+        cluster.seconds(1);
+        cluster.world.network().deliverOnly((from, message) -> {
+            if (message instanceof DoubtReply && from.node().equals(cluster.id(2))) {
+                cluster.node(2).loop().execute(() -> cluster.node(2)
+                        .storage()
+                        .integrity()
+                        .doubts()
+                        .add(only("late").get(0)));
+            }
+            return true;
+        });
+
+        DoubtReport accepted = cluster.call(3, cluster.repairs(3)::acceptLoss);
+
+        LeaseBreaks breaks = new LeaseBreaks(cluster.ring(2).agreed());
+        assertEquals(only("late"), accepted.ranges().get(cluster.id(2)));
+        assertTrue(breaks.lastOf(KEYSPACE, token("late")) > breaks.lastOf(KEYSPACE, token("other")));
     }
 
     @Test
