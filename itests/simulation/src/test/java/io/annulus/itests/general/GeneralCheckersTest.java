@@ -28,12 +28,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The checkers of the general simulation find planted bugs. To keep this quick, the seeds draw only the ingredients that a bug needs. */
-@Tag("thorough")
+@Tag("slow")
 @Execution(ExecutionMode.CONCURRENT)
 class GeneralCheckersTest {
 
     private static final int MOST_SEEDS = 300;
 
+    @Tag("thorough")
     @Test
     void acceptorsThatForgetTheirPromises() {
         Seams forgetful = new Seams() {
@@ -53,18 +54,21 @@ class GeneralCheckersTest {
         assertFound("linearizable", () -> forgetful, Ingredient.LINEARIZABLE, Ingredient.PROCESS_FAULTS);
     }
 
+    @Tag("thorough")
     @Test
     void causalSessionsThatRelyOnAWeakAcknowledgement() {
         assertFound(
                 "causality", ConsistencyBugs::floorDroppedOnAWeakAck, Ingredient.SESSIONS, Ingredient.NETWORK_FAULTS);
     }
 
+    @Tag("thorough")
     @Test
     void boundedWritesThatAreSettledByAMajority() {
         assertFound(
                 "staleness", ConsistencyBugs::settledByAMajority, Ingredient.VERSION_BOUND, Ingredient.NETWORK_FAULTS);
     }
 
+    @Tag("thorough")
     @Test
     void aFeedThatHidesItsGaps() {
         assertFound(
@@ -76,6 +80,7 @@ class GeneralCheckersTest {
                 Ingredient.PROCESS_FAULTS);
     }
 
+    @Tag("thorough")
     @ParameterizedTest
     @EnumSource(names = {"CURSOR_BEFORE_ACK", "PURGING_ALONE"})
     void bugsInLinks(RegionBug bug) {
