@@ -29,7 +29,7 @@ import java.util.stream.Collectors;
 /**
  * The former members that have not yet said that they hold no write which the links lack. One that left is awaited even while it is down. One that
  * was removed while it was down is awaited only while it is up, because its removal accepted the loss. So is one that went before the ring had
- * a link, unless it is still among the {@link Leavers} then. Owned by the event loop.
+ * a sending link, unless it is still among the {@link Leavers} then. Owned by the event loop.
  *
  * <p>Value {@code departed} of the system store, in UTF-8: a line for each node with the epoch at which it was gone, whether it was up then, and its
  * name, separated by spaces.
@@ -82,13 +82,11 @@ public final class Departures {
             known.ifPresent(before -> compare(before, ring, now));
         }
         known = Optional.of(ring);
-        if (Links.existIn(ring.agreed()) || system.read(NAME).isPresent()) {
-            store();
-        }
+        store();
     }
 
     private void compare(Ring before, Ring ring, Set<NodeId> now) {
-        boolean isLinked = Links.existIn(ring.agreed());
+        boolean isSending = sends(ring);
         for (RingMember member : before.members()) {
             if (now.contains(member.node())) {
                 continue;
@@ -96,15 +94,21 @@ public final class Departures {
             if (local.isSelf(member)) {
                 HandedOver.noteMember(system, before);
             } else {
-                add(member.node(), new Departure(ring.epoch(), isLinked && !isDown(member.node())));
+                add(member.node(), new Departure(ring.epoch(), isSending && !isDown(member.node())));
             }
         }
-        if (isLinked && !Links.existIn(before.agreed())) {
+        if (isSending && !sends(before)) {
             new Leavers(ring.agreed())
                     .jobs().keySet().stream()
                             .filter(node -> !now.contains(node) && !node.equals(local.self()))
                             .forEach(node -> add(node, new Departure(ring.epoch(), true)));
         }
+    }
+
+    /** Only under such a ring does a node report its unlogged writes. */
+    private static boolean sends(Ring ring) {
+        return new Links(ring.agreed())
+                .all().stream().anyMatch(link -> !link.sent().isEmpty());
     }
 
     public void tick() {
@@ -113,6 +117,9 @@ public final class Departures {
             return;
         }
         askedNanos = local.now();
+        if (open.isEmpty() || local.ring().filter(Departures::sends).isEmpty()) {
+            return;
+        }
         for (NodeId node : List.copyOf(open.keySet())) {
             Optional<MemberView> view = local.membership().member(node);
             if (view.isPresent() && !isDown(node) && asking.add(node)) {
@@ -161,9 +168,10 @@ public final class Departures {
     private void ask(Member member, Departure departure) {
         NodeId node = member.node();
         RingMember former = new RingMember(node, member.endpoint(), member.storeId(), "", 0);
+        long epoch = Math.max(local.epoch(), departure.epoch());
         members.callRoll(former, new Request.RollCall(0, false), reply -> {
             asking.remove(node);
-            if (reply instanceof Presence found && found.ringEpoch() >= departure.epoch() && !found.holdsUnlogged()) {
+            if (reply instanceof Presence found && found.ringEpoch() >= epoch && !found.holdsUnlogged()) {
                 isStored &= !open.remove(node, departure);
             }
         });

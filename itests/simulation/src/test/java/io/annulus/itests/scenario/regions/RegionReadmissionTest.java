@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.annulus.api.WriteOptions;
 import io.annulus.api.message.Verb;
+import io.annulus.api.region.RegionLink;
 import io.annulus.api.ring.RingChange;
 import io.annulus.api.ring.RingState.Standing;
 import io.annulus.api.ring.Topology;
@@ -14,10 +15,12 @@ import io.annulus.rig.sim.SimulatedRegion;
 import io.annulus.rig.sim.SimulatedRegions;
 import io.annulus.simulator.SimulatedNode;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A member that is being rebuilt is an old and a new owner at once, so it alone can acknowledge a write with W = 1. */
 class RegionReadmissionTest {
@@ -47,6 +50,37 @@ class RegionReadmissionTest {
         rings.await(topology.pause(job, false));
         west.catchUp(east);
         assertEquals(Set.of("tea"), west.get("cart"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"restarts", "a receiving link", "an old ring"})
+    void aRemovedNodeThatRunsIsAwaitedByALaterLinkDespite(String obstacle) {
+        east.loseDisk(3);
+        rings.seconds(5);
+        rings.drop(Verb.HANDOVER_REQUEST);
+        east.put(3, "cart", "tea", WriteOptions.acks(3));
+        east.commit(new RingChange.Remove(east.id(3)));
+        rings.until(() -> east.ring(3).members().size() == 2);
+        rings.seconds(5);
+        switch (obstacle) {
+            case "restarts" -> List.of(1, 2).forEach(east::powerCycle);
+            case "a receiving link" -> east.add(east.linkTo(west).with(RegionLink.Direction.RECEIVE));
+            default ->
+                rings.world
+                        .network()
+                        .deliverOnly((from, message) -> !from.node().equals(east.id(3))
+                                || message.verb() != Verb.HANDOVER_REQUEST
+                                        && !message.verb().name().startsWith("RING"));
+        }
+        rings.seconds(10);
+        east.add(east.linkTo(west));
+        west.add(west.linkTo(east));
+        rings.seconds(30);
+
+        assertHas(west.failToCatchUp(east), "did not catch up");
+        rings.deliverAll();
+        rings.seconds(120);
+        west.catchUp(east);
     }
 
     @ParameterizedTest
