@@ -48,7 +48,13 @@ final class Troubles {
                                 ring.members().stream().map(RingMember::node),
                                 new Leavers(ring.agreed()).jobs().keySet().stream())
                         .map(region::node)
-                        .allMatch(this::isWell);
+                        .allMatch(this::isWell)
+                && ring.members().stream().filter(ring::isDead).noneMatch(member -> isRebuilt(region, member));
+    }
+
+    /** An amnesiac reports that it joins while it is rebuilt, but still lacks the data of its arcs. */
+    private static boolean isRebuilt(Region region, RingMember member) {
+        return region.node(member.node()).annulus().orElseThrow().ring().standing() == RingState.Standing.JOINING;
     }
 
     private boolean isWell(SimulatedAnnulus node) {

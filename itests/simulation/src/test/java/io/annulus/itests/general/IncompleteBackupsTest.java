@@ -9,10 +9,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.api.KeyspaceMode;
 import io.annulus.api.KeyspaceSettings;
+import io.annulus.api.ReadOptions;
 import io.annulus.api.admin.KeyspaceRange;
 import io.annulus.api.backup.BackupFolder;
 import io.annulus.api.backup.BackupGap;
+import io.annulus.api.message.Verb;
 import io.annulus.api.ring.RingMember;
+import io.annulus.api.ring.RingState;
 import io.annulus.api.ring.Token;
 import io.annulus.rig.sim.RingSetup;
 import io.annulus.rig.sim.SimulatedRing;
@@ -24,6 +27,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
@@ -168,6 +172,35 @@ class IncompleteBackupsTest {
 
         assertEquals(Optional.empty(), backups.create(1).fault());
         assertTrue(ring.secondsSince(startNanos) > 20);
+    }
+
+    @Test
+    void aMemberThatIsBeingRebuiltMayAloneHoldAWriteAndIsNamed() {
+        SimulatedRing ring = filled(SimulatedRing.of(3));
+        ring.await(ring.annulus(1).createKeyspace("single", Map.of("reads", "3", "writes", "1")));
+        ring.loseDisk(3);
+        ring.seconds(5);
+        ring.drop(Verb.COPY_REPLY);
+        ring.commit(ring.readmitting(3));
+        ring.until(() -> ring.standing(3) == RingState.Standing.JOINING);
+        ring.drop(Verb.COPY_REPLY, Verb.WRITE_REQUEST, Verb.WRITE_BATCH, Verb.HINT_OFFER);
+        ring.await(
+                ring.at(3).keyspace("single").orElseThrow().put(BackupRing.bytes("alone"), BackupRing.bytes("value")));
+
+        assertHas(backups.refusal(1, () -> backups.service(1).create(BackupNodes.VIRTUAL)), "[n3] did not answer");
+        for (int other : List.of(1, 2)) {
+            assertEquals(
+                    List.of(),
+                    ring.await(ring.at(other)
+                                    .keyspace("single")
+                                    .orElseThrow()
+                                    .get(BackupRing.bytes("alone"), ReadOptions.one()))
+                            .values());
+        }
+
+        ring.deliverAll();
+        backups.until(() -> backups.problem(1).isEmpty());
+        assertEquals(KEYS + 1, backups.create(1).backup().orElseThrow().totalKeys());
     }
 
     @Test
