@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -54,6 +55,13 @@ class ArchiveIT {
         }
     }
 
+    @Test
+    void nodeServesWithoutARepository() throws Exception {
+        karaf.await("feature:install annulus-demo; kv:put first value", "written as", 60);
+        assertTrue(karaf.run("kv:get first").contains("value"));
+    }
+
+    @Tag("thorough")
     @Test
     void demoIsAClusterThatOutlivesANodeAndLeavesNothing() throws Exception {
         karaf.await("feature:install annulus-demo; kv:put own value", "written as", 60);
