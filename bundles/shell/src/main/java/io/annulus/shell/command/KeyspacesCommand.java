@@ -6,6 +6,9 @@ import io.annulus.api.ring.KeyspaceQuorum;
 import io.annulus.api.ring.RingState;
 import io.annulus.shell.Node;
 import io.annulus.shell.Words;
+import io.annulus.support.config.ConfigFile;
+import io.annulus.support.config.Values;
+import io.annulus.support.config.keys.KeyspaceKeys;
 import java.io.PrintStream;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,7 +36,12 @@ public final class KeyspacesCommand extends ListAction {
                 settings -> {
                     Map<String, Object> fields = fields(settings, Quorums.latest(ring, settings, List.of()));
                     fields.put("source", sources.get(settings.name()));
-                    fields.put("maxTtlMillis", maxTtlMillis(annulus, settings));
+                    Values values = inForce(annulus, settings);
+                    fields.put("maxTtlMillis", values.get(KeyspaceKeys.MAX_TTL_MILLIS));
+                    fields.put("defaultTtlMillis", values.get(KeyspaceKeys.DEFAULT_TTL_MILLIS));
+                    fields.put("merge", values.text(KeyspaceKeys.MERGE));
+                    fields.put("feed", values.get(KeyspaceKeys.FEED));
+                    fields.put("maxVersionsBehind", values.get(KeyspaceKeys.MAX_VERSIONS_BEHIND));
                     return fields;
                 },
                 List.of(
@@ -49,15 +57,16 @@ public final class KeyspacesCommand extends ListAction {
                         "Durability",
                         "Compression",
                         "Source",
-                        "Max TTL"),
+                        "Max TTL",
+                        "Default TTL"),
                 settings -> row(
                         settings,
                         Quorums.latest(ring, settings, List.of()),
                         sources.get(settings.name()),
-                        maxTtlMillis(annulus, settings)));
+                        inForce(annulus, settings)));
     }
 
-    private static List<?> row(KeyspaceSettings settings, KeyspaceQuorum quorum, String source, long maxTtlMillis) {
+    private static List<?> row(KeyspaceSettings settings, KeyspaceQuorum quorum, String source, Values values) {
         return List.of(
                 settings.name(),
                 settings.modeText(),
@@ -71,14 +80,21 @@ public final class KeyspacesCommand extends ListAction {
                 Words.of(settings.durability()),
                 Words.of(settings.storage().compression()),
                 source,
-                maxTtlMillis == 0 ? "none" : maxTtlMillis + " ms");
+                ttl(values.get(KeyspaceKeys.MAX_TTL_MILLIS)),
+                ttl(values.get(KeyspaceKeys.DEFAULT_TTL_MILLIS)));
     }
 
-    private static long maxTtlMillis(Annulus annulus, KeyspaceSettings settings) {
-        return annulus.keyspace(settings.name())
-                .map(keyspace -> keyspace.records().configuration().get("maxTtlMillis"))
-                .map(Long::parseLong)
-                .orElse(0L);
+    private static String ttl(long millis) {
+        return millis == 0 ? "none" : millis + " ms";
+    }
+
+    private static Values inForce(Annulus annulus, KeyspaceSettings settings) {
+        return Values.of(
+                KeyspaceKeys.FILE,
+                ConfigFile.missing(settings.name()),
+                annulus.keyspace(settings.name())
+                        .map(keyspace -> keyspace.records().configuration())
+                        .orElse(Map.of()));
     }
 
     /** The keys are those of the configuration; N, R and W are what the ring says, where it says them. */

@@ -3,9 +3,10 @@ package io.annulus.shell.doctor;
 import io.annulus.api.Annulus;
 import io.annulus.api.HintStatus;
 import io.annulus.api.KeyspaceSettings;
+import io.annulus.api.NodeOpinion;
 import io.annulus.api.admin.Problem;
 import io.annulus.api.cluster.MemberStatus;
-import io.annulus.api.cluster.MemberView;
+import io.annulus.api.cluster.NodeId;
 import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.RingState.Standing;
@@ -29,6 +30,7 @@ final class ClusterChecks {
             new Check("serving", ClusterChecks::serving),
             new Check("problems", ClusterChecks::problems),
             new Check("members-down", ClusterChecks::membersDown),
+            new Check("members-serving", ClusterChecks::membersServing),
             new Check("maintenance", ClusterChecks::maintenance),
             new Check("ring-agreement", ClusterChecks::ringAgreement),
             new Check("copies", ClusterChecks::copies),
@@ -108,11 +110,30 @@ final class ClusterChecks {
 
     private static Stream<Fault> membersDown(Patient patient) {
         return of(patient)
-                .flatMap(annulus -> annulus.members().stream().filter(view -> isMissed(annulus, view)))
+                .flatMap(annulus -> annulus.members().stream()
+                        .filter(view -> view.status() == MemberStatus.DOWN
+                                && isExpected(annulus, view.member().node())))
                 .flatMap(view -> Fault.warning(
                         view.member().node() + " has been silent for " + view.silentMillis() / 1_000 + " s",
                         "Its replicas are unavailable, and the tombstones of its arcs cannot be purged until it returns.",
                         "Start the node or fix the network. " + lossAdvice(patient)));
+    }
+
+    /** The check "serving" covers this node. */
+    private static Stream<Fault> membersServing(Patient patient) {
+        return of(patient).flatMap(annulus -> patient.others().opinions().entrySet().stream()
+                .filter(other -> !other.getKey().equals(annulus.status().self().node()))
+                .flatMap(other -> memberServing(annulus, other.getKey(), other.getValue())));
+    }
+
+    private static Stream<Fault> memberServing(Annulus annulus, NodeId node, NodeOpinion opinion) {
+        boolean isAmnesiac = opinion.standing() == Standing.AMNESIAC;
+        return isAmnesiac || !opinion.serving() && isExpected(annulus, node)
+                ? Fault.warning(
+                        node + " is up, but " + (isAmnesiac ? "amnesiac" : "not serving"),
+                        "Its replicas may not count toward quorums, so stopping another node can make keys unavailable.",
+                        "Run kv:doctor on " + node + ".")
+                : Stream.empty();
     }
 
     private static String lossAdvice(Patient patient) {
@@ -132,12 +153,11 @@ final class ClusterChecks {
     }
 
     /** Who only served clients, or has lost its place in the ring, may be gone for ever; who is in maintenance will be back. */
-    private static boolean isMissed(Annulus annulus, MemberView view) {
-        return view.status() == MemberStatus.DOWN
-                && !annulus.maintenance().containsKey(view.member().node())
+    private static boolean isExpected(Annulus annulus, NodeId node) {
+        return !annulus.maintenance().containsKey(node)
                 && annulus.ring().ring().stream()
                         .flatMap(ring -> ring.members().stream())
-                        .anyMatch(member -> member.node().equals(view.member().node()));
+                        .anyMatch(member -> member.node().equals(node));
     }
 
     private static Stream<Fault> ringAgreement(Patient patient) {
@@ -228,8 +248,8 @@ final class ClusterChecks {
                                 load.refused()
                                         + " operations have been rejected because of overload; the current limit is "
                                         + load.limit() + " in flight",
-                                "The node received more requests than it could handle.",
-                                "Spread clients across the nodes, or add nodes. Use kv:net and the disk-sync check to find the bottleneck."));
+                                "The node received more requests than it could handle. The count includes those of imports and restores, which try again.",
+                                "If clients see these errors, spread them across the nodes, or add nodes. Use kv:net and the disk-sync check to find the bottleneck."));
     }
 
     private static Stream<Fault> keyspaces(Patient patient, BiFunction<KeyspaceSettings, Ring, Stream<Fault>> look) {

@@ -66,7 +66,8 @@ final class FakeKeyspace implements Keyspace {
         return (Records) Proxy.newProxyInstance(
                 Records.class.getClassLoader(),
                 new Class<?>[] {Records.class},
-                (self, method, arguments) -> Map.of("maxTtlMillis", "60000"));
+                (self, method, arguments) ->
+                        Map.of("maxTtlMillis", "60000", "defaultTtlMillis", "500", "feed", "true", "merge", "sum"));
     }
 
     static FakeKeyspace holding(String... values) {

@@ -9,6 +9,7 @@ import io.annulus.api.NodeOpinion;
 import io.annulus.api.ring.Movement;
 import io.annulus.api.ring.RingState.Standing;
 import io.annulus.shell.CommandException;
+import io.annulus.support.config.keys.KeyspaceKeys;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -206,7 +207,7 @@ class ListCommandsTest extends CommandFixture {
                         .contains(
                                 "default | causal | 3 | 2 | 2 | true   | 5000 ms | 1048576 bytes | 64           | synced"),
                 printed());
-        assertTrue(printed().contains("| annulus.keyspace-default.cfg | 60000 ms"), printed());
+        assertTrue(printed().contains("| annulus.keyspace-default.cfg | 60000 ms | 500 ms"), printed());
     }
 
     @Test
@@ -217,7 +218,11 @@ class ListCommandsTest extends CommandFixture {
         assertEquals(
                 "[{\"name\":\"default\",\"mode\":\"causal\",\"copies\":3,\"reads\":2,\"writes\":2,\"sloppy\":true,"
                         + "\"timeoutMillis\":5000,\"maxValueBytes\":1048576,\"maxSiblings\":64,\"durability\":\"synced\","
-                        + "\"compression\":\"lz4\",\"filterBits\":10,\"tuning\":-2,\"source\":\"annulus.keyspace-default.cfg\",\"maxTtlMillis\":60000}]\n",
+                        + "\"compression\":\"lz4\",\"filterBits\":10,\"tuning\":-2,\"source\":\"annulus.keyspace-default.cfg\",\"maxTtlMillis\":60000,"
+                        + "\"defaultTtlMillis\":500,\"merge\":\"sum\",\"feed\":true,\"maxVersionsBehind\":0}]\n",
                 printed());
+        KeyspaceKeys.FILE
+                .settings()
+                .forEach(setting -> assertTrue(printed().contains('"' + setting.key() + "\":"), setting.key()));
     }
 }

@@ -288,6 +288,18 @@ class DoctorTest {
     }
 
     @Test
+    void otherNodesThatAreUpButDoNotCountAreNamed() {
+        opinions.put(new NodeId("n1"), new NodeOpinion(7, 1, Standing.AMNESIAC, true, HintStatus.NONE, Map.of()));
+        opinions.put(new NodeId("n2"), new NodeOpinion(7, 1, Standing.AMNESIAC, true, HintStatus.NONE, Map.of()));
+        opinions.put(new NodeId("n3"), new NodeOpinion(7, 1, Standing.OWNER, false, HintStatus.NONE, Map.of()));
+        opinions.put(new NodeId("n4"), new NodeOpinion(7, 1, Standing.CLIENT, false, HintStatus.NONE, Map.of()));
+
+        assertEquals(
+                List.of("n2 is up, but amnesiac", "n3 is up, but not serving"),
+                examine().stream().map(Finding::evidence).sorted().toList());
+    }
+
+    @Test
     void twoZonesAreAWarningEvenWithThreeRacks() {
         cluster.racks.replaceAll(rack -> "a/" + rack);
         assertFound();
