@@ -5,6 +5,7 @@ import io.aeron.driver.MediaDriver;
 import io.aeron.driver.NetworkPublication;
 import io.aeron.driver.PublicationImage;
 import io.aeron.driver.media.ControlTransportPoller;
+import io.aeron.driver.media.SendChannelEndpoint;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.reflect.Field;
@@ -28,6 +29,7 @@ final class DriverAccess {
     private static final MethodHandle NAK = method(PublicationImage.class, "processPendingLoss");
     private static final MethodHandle MEASURE =
             method(PublicationImage.class, "initiateAnyRttMeasurements", long.class);
+    private static final MethodHandle POLL = method(ControlTransportPoller.class, "poll", SendChannelEndpoint.class);
 
     private static final long CONNECTION_TIMEOUT =
             UnsafeApi.objectFieldOffset(field(NetworkPublication.class, "connectionTimeoutNs"));
@@ -69,6 +71,15 @@ final class DriverAccess {
     /** Reads the status messages and NAKs of all peers, and returns their length. */
     static int pollStatus(MediaDriver.Context context) {
         return ((ControlTransportPoller) get(STATUS_POLLER, context)).pollTransports();
+    }
+
+    /** Reads and handles one datagram of one peer. It overwrites the buffer of the previous one. */
+    static void pollStatus(MediaDriver.Context context, SendChannelEndpoint peer) {
+        try {
+            POLL.invokeExact((ControlTransportPoller) get(STATUS_POLLER, context), peer);
+        } catch (Throwable e) {
+            throw unchecked(e);
+        }
     }
 
     /** The driver's side of an incoming stream; empty after it has timed out. */

@@ -1,6 +1,7 @@
 package io.annulus.transport.aeron;
 
 import io.aeron.driver.NetworkPublication;
+import io.aeron.protocol.NakFlyweight;
 import io.aeron.protocol.StatusMessageFlyweight;
 
 /** An outgoing stream. A sparse one sends heartbeats only while it waits for an acknowledgement or a keepalive is due. Loop only. */
@@ -27,6 +28,10 @@ final class Outflow extends Flow {
     private int offered;
 
     private int acked;
+
+    private int gapTermId;
+    private int gapOffset;
+    private int gapBytes;
 
     /** @param onAnswer called when the receiver of a sparse stream acknowledges new data */
     Outflow(Flows flows, NetworkPublication publication, Runnable onAnswer) {
@@ -125,12 +130,25 @@ final class Outflow extends Flow {
         }
     }
 
-    /** Aeron ignores a repeated NAK until a run of the stream has noticed that the last retransmission is old. */
-    void beforeNak(long nowNanos) {
+    /** Replaces the NAK that waits for {@link #retransmit}. A receiver always reports its first gap, so an earlier NAK is outdated. */
+    void onNak(NakFlyweight nak) {
+        gapTermId = nak.termId();
+        gapOffset = nak.termOffset();
+        gapBytes = nak.length();
+    }
+
+    void retransmit(long nowNanos) {
+        if (gapBytes == 0) {
+            return;
+        }
+        int bytes = gapBytes;
+        gapBytes = 0;
+        // Aeron ignores a repeated NAK until a run of the stream has noticed that the last retransmission is old.
         if (flows.isSelective()) {
             run(nowNanos);
             flows.wake(this);
         }
+        publication.onNak(gapTermId, gapOffset, bytes);
     }
 
     @Override

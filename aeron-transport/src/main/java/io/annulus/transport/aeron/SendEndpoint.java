@@ -42,6 +42,9 @@ class SendEndpoint extends SendChannelEndpoint {
     /** Every path carries this UDP payload. */
     private static final int SAFE_BYTES = 512;
 
+    /** More NAKs than a socket buffer of the usual size holds. */
+    private static final int MAX_DRAINED = 4_096;
+
     private final Sockets sockets;
     private final DatagramSizes sizes;
     private final TransportStats stats;
@@ -67,6 +70,10 @@ class SendEndpoint extends SendChannelEndpoint {
     private boolean peerTakesLong;
 
     private boolean hasLoggedRefusal;
+    private boolean isDraining;
+
+    /** Whether the last read of the socket found a datagram. */
+    private boolean hasReceived;
 
     SendEndpoint(
             UdpChannel channel,
@@ -276,10 +283,13 @@ class SendEndpoint extends SendChannelEndpoint {
             return null;
         }
         readiness.isReadable = false;
+        hasReceived = false;
         try {
-            return receiveDatagramChannel.isOpen()
+            InetSocketAddress from = receiveDatagramChannel.isOpen()
                     ? (InetSocketAddress) receiveDatagramChannel.receive(buffer.clear())
                     : null;
+            hasReceived = from != null;
+            return from;
         } catch (NoRouteToHostException e) {
             throw new UncheckedIOException(e);
         } catch (IOException e) {
@@ -332,11 +342,30 @@ class SendEndpoint extends SendChannelEndpoint {
         pause(TransportCounter.PAUSES_FOR_LOSS);
         Outflow outflow = outflows.get(message.sessionId());
         if (outflow != null) {
-            outflow.beforeNak(clock.nanoTime());
+            outflow.onNak(message);
         }
-        super.onNakMessage(message, buffer, length, from);
         path.onLoss();
         probes.ifPresent(prober -> prober.onHeard(message.sessionId(), message.streamId(), clock.nanoTime()));
+        if (!isDraining) {
+            drain();
+            outflows.forEachInt((session, each) -> each.retransmit(clock.nanoTime()));
+        }
+    }
+
+    /**
+     * Handles all that waits in the socket. A receiver repeats its NAK faster than a long gap is retransmitted. If each were answered,
+     * status messages and the answers to probes would wait behind them for seconds, and all streams to the peer would stall.
+     */
+    private void drain() {
+        isDraining = true;
+        try {
+            for (int i = 0; i < MAX_DRAINED && hasReceived; i++) {
+                readiness.isReadable = true;
+                DriverAccess.pollStatus(context, this);
+            }
+        } finally {
+            isDraining = false;
+        }
     }
 
     @Override
