@@ -2,6 +2,7 @@ package io.annulus.itests.soak.load;
 
 import io.annulus.itests.soak.check.Ending;
 import io.annulus.itests.soak.check.KeyModel;
+import io.annulus.itests.soak.check.Moment;
 import io.annulus.itests.soak.cluster.Cluster;
 import io.annulus.itests.soak.cluster.Reply;
 import java.util.ArrayDeque;
@@ -16,7 +17,7 @@ final class ExpiringKeys implements Workload {
     /** For the cluster's confirmed time, and for a write that is applied after its call has failed. */
     private static final long SLACK_MILLIS = 5_000;
 
-    private record Put(int number, Ending ending, long startMillis, long endMillis) {}
+    private record Put(int number, Ending ending, Moment start, Moment end) {}
 
     private final Caller caller;
     private final String keyspace;
@@ -32,9 +33,9 @@ final class ExpiringKeys implements Workload {
 
     @Override
     public void step() {
-        long start = caller.millis();
+        Moment start = now();
         Reply reply = caller.call("put", keyspace, prefix + next, 1, VALUE_BYTES, TTL_MILLIS);
-        alive.add(new Put(next++, reply.ending(), start, caller.millis()));
+        alive.add(new Put(next++, reply.ending(), start, now()));
         int expired = countExpired(start);
         if (expired > 0 && caller.draw(2) == 0) {
             checkExpired(caller.draw(expired));
@@ -45,15 +46,21 @@ final class ExpiringKeys implements Workload {
 
     @Override
     public void readBack() {
-        int expired = countExpired(caller.millis());
+        int expired = countExpired(now());
         if (expired > 0) {
             checkExpired(expired - 1);
         }
         alive.forEach(this::checkAlive);
     }
 
-    private int countExpired(long millis) {
-        alive.removeIf(put -> put.endMillis + TTL_MILLIS + SLACK_MILLIS < millis);
+    private Moment now() {
+        return new Moment(caller.millis(), System.currentTimeMillis());
+    }
+
+    private int countExpired(Moment now) {
+        while (!alive.isEmpty() && now.leastMillisSince(alive.element().end) > TTL_MILLIS + SLACK_MILLIS) {
+            alive.remove();
+        }
         return next - alive.size();
     }
 
@@ -71,9 +78,9 @@ final class ExpiringKeys implements Workload {
     private void checkAlive(Put put) {
         long delivered = caller.deliveredMillis();
         Reply read = caller.call("get", keyspace, prefix + put.number);
-        if (read.ending() == Ending.STRICT && caller.millis() < put.startMillis + TTL_MILLIS - SLACK_MILLIS) {
+        if (read.ending() == Ending.STRICT && now().mostMillisSince(put.start) < TTL_MILLIS - SLACK_MILLIS) {
             KeyModel key = new KeyModel(false);
-            key.wrote(1, put.ending, put.endMillis);
+            key.wrote(1, put.ending, put.end.steadyMillis());
             caller.judge(
                     "unexpired keys", read, keyspace + "/" + prefix + put.number, key.read(read.numbers(), delivered));
         }

@@ -13,6 +13,16 @@ class ModelsTest {
     private final KeyModel key = new KeyModel(true);
 
     @Test
+    void anAgeIsUncertainOnlyByTheJumpOfTheClock() {
+        Moment put = new Moment(0, 100_000);
+        for (long jump : new long[] {0, 57_000, -57_000}) {
+            Moment read = new Moment(3_000, 103_000 + jump);
+            assertEquals(jump < 0 ? -54_000 : 3_000, read.leastMillisSince(put));
+            assertEquals(jump > 0 ? 60_000 : 3_000, read.mostMillisSince(put));
+        }
+    }
+
+    @Test
     void onlyTheAcknowledgedVersionMayBeRead() {
         key.wrote(1, Ending.STRICT, 10);
         key.wrote(2, Ending.STRICT, 20);
