@@ -50,6 +50,9 @@ final class EmbeddedAeron implements AutoCloseable {
     /** How often a stream tells that it is still received, where nothing comes by it: with many peers that is most of what goes. */
     private static final long STATUS_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
+    /** With Aeron's 0.1 ms, a slow receiver would send a NAK in every duty cycle, instead of reading the retransmission. */
+    private static final long NAK_RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
+
     /** Of the driver, for what it maps of each stream. */
     private static final List<String> FOLDERS = List.of("publications", "images");
 
@@ -196,6 +199,7 @@ final class EmbeddedAeron implements AutoCloseable {
                 .errorBufferLength(ERRORS_BYTES)
                 .driverTimeoutMs(LIVENESS_MILLIS)
                 .statusMessageTimeoutNs(STATUS_NANOS)
+                .nakUnicastRetryDelayRatio(Math.max(1, NAK_RETRY_NANOS / context.nakUnicastDelayNs()))
                 .clientLivenessTimeoutNs(TimeUnit.MILLISECONDS.toNanos(LIVENESS_MILLIS))
                 .publicationUnblockTimeoutNs(TimeUnit.MILLISECONDS.toNanos(2 * LIVENESS_MILLIS))
                 .asyncExecutorIdleStrategy(sockets.resolver())

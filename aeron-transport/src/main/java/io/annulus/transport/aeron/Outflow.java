@@ -14,6 +14,7 @@ final class Outflow extends Flow {
     private final NetworkPublication publication;
     private final Heartbeats heartbeats;
     private final Runnable onAnswer;
+    private final Retransmissions retransmissions = new Retransmissions();
     private int initialTermId;
 
     /** Whether the receiver's release acknowledges sparse streams. */
@@ -28,10 +29,6 @@ final class Outflow extends Flow {
     private int offered;
 
     private int acked;
-
-    private int gapTermId;
-    private int gapOffset;
-    private int gapBytes;
 
     /** @param onAnswer called when the receiver of a sparse stream acknowledges new data */
     Outflow(Flows flows, NetworkPublication publication, Runnable onAnswer) {
@@ -130,25 +127,18 @@ final class Outflow extends Flow {
         }
     }
 
-    /** Replaces the NAK that waits for {@link #retransmit}. A receiver always reports its first gap, so an earlier NAK is outdated. */
+    /** Keeps the NAK for {@link #retransmit}. */
     void onNak(NakFlyweight nak) {
-        gapTermId = nak.termId();
-        gapOffset = nak.termOffset();
-        gapBytes = nak.length();
+        retransmissions.report(new Retransmissions.Gap(nak.termId(), nak.termOffset(), nak.length()));
     }
 
     void retransmit(long nowNanos) {
-        if (gapBytes == 0) {
-            return;
-        }
-        int bytes = gapBytes;
-        gapBytes = 0;
-        // Aeron ignores a repeated NAK until a run of the stream has noticed that the last retransmission is old.
-        if (flows.isSelective()) {
+        retransmissions.take(nowNanos).ifPresent(gap -> {
+            // Aeron ignores a repeated NAK until a run of the stream has noticed that the last retransmission is old.
             run(nowNanos);
             flows.wake(this);
-        }
-        publication.onNak(gapTermId, gapOffset, bytes);
+            publication.onNak(gap.termId(), gap.offset(), gap.bytes());
+        });
     }
 
     @Override

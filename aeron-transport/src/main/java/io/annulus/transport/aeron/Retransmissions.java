@@ -1,0 +1,45 @@
+package io.annulus.transport.aeron;
+
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Decides which NAKs of one stream are answered. A receiver keeps reporting a gap while the retransmission waits in its own socket, and
+ * each further copy would lengthen that queue. The pause before the same data is sent again therefore doubles. Loop only.
+ */
+final class Retransmissions {
+
+    /** Just above the 10 ms in which Aeron ignores a repeated NAK. */
+    private static final long MIN_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(12);
+
+    private static final long MAX_PAUSE_NANOS = 32 * MIN_PAUSE_NANOS;
+
+    record Gap(int termId, int offset, int bytes) {
+
+        private boolean startsIn(Gap other) {
+            return termId == other.termId && offset >= other.offset && offset - other.offset < other.bytes;
+        }
+    }
+
+    private Optional<Gap> reported = Optional.empty();
+    private Gap sent = new Gap(0, 0, 0);
+    private long sentNanos;
+    private long pauseNanos;
+
+    /** A receiver always reports its first gap, so this outdates the previous report. */
+    void report(Gap gap) {
+        reported = Optional.of(gap);
+    }
+
+    /** The gap to retransmit now. A report that comes too early is dropped, because the receiver repeats it. */
+    Optional<Gap> take(long nowNanos) {
+        Optional<Gap> due = reported.filter(gap -> !gap.startsIn(sent) || nowNanos - sentNanos >= pauseNanos);
+        reported = Optional.empty();
+        due.ifPresent(gap -> {
+            pauseNanos = gap.startsIn(sent) ? Math.min(MAX_PAUSE_NANOS, 2 * pauseNanos) : MIN_PAUSE_NANOS;
+            sent = gap;
+            sentNanos = nowNanos;
+        });
+        return due;
+    }
+}
