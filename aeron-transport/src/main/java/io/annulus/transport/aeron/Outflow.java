@@ -132,6 +132,10 @@ final class Outflow extends Flow {
         retransmissions.report(new Retransmissions.Gap(nak.termId(), nak.termOffset(), nak.length()));
     }
 
+    void onRefusedSend() {
+        retransmissions.onRefusedSend();
+    }
+
     void retransmit(long nowNanos) {
         retransmissions.take(nowNanos).ifPresent(gap -> {
             // Aeron ignores a repeated NAK until a run of the stream has noticed that the last retransmission is old.

@@ -5,7 +5,8 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Decides which NAKs of one stream are answered. A receiver keeps reporting a gap while the retransmission waits in its own socket, and
- * each further copy would lengthen that queue. The pause before the same data is sent again therefore doubles. Loop only.
+ * each further copy would lengthen that queue. The pause before the same data is sent again therefore doubles, and begins anew when the
+ * gap shrinks. Loop only.
  */
 final class Retransmissions {
 
@@ -22,8 +23,11 @@ final class Retransmissions {
     }
 
     private Optional<Gap> reported = Optional.empty();
+
+    /** The part of the last retransmission that is not known to have arrived. */
     private Gap sent = new Gap(0, 0, 0);
-    private long sentNanos;
+
+    private long sinceNanos;
     private long pauseNanos;
 
     /** A receiver always reports its first gap, so this outdates the previous report. */
@@ -31,15 +35,38 @@ final class Retransmissions {
         reported = Optional.of(gap);
     }
 
+    /** What the socket did not take cannot be waiting at the receiver. */
+    void onRefusedSend() {
+        pauseNanos = MIN_PAUSE_NANOS;
+    }
+
     /** The gap to retransmit now. A report that comes too early is dropped, because the receiver repeats it. */
     Optional<Gap> take(long nowNanos) {
-        Optional<Gap> due = reported.filter(gap -> !gap.startsIn(sent) || nowNanos - sentNanos >= pauseNanos);
+        Optional<Gap> due = reported.filter(gap -> admit(gap, nowNanos));
         reported = Optional.empty();
-        due.ifPresent(gap -> {
-            pauseNanos = gap.startsIn(sent) ? Math.min(MAX_PAUSE_NANOS, 2 * pauseNanos) : MIN_PAUSE_NANOS;
-            sent = gap;
-            sentNanos = nowNanos;
-        });
         return due;
+    }
+
+    private boolean admit(Gap gap, long nowNanos) {
+        if (!gap.startsIn(sent)) {
+            await(gap, MIN_PAUSE_NANOS, nowNanos);
+            return true;
+        }
+        int arrived = gap.offset - sent.offset;
+        if (arrived > 0) {
+            await(new Gap(sent.termId, gap.offset, sent.bytes - arrived), MIN_PAUSE_NANOS, nowNanos);
+            return false;
+        }
+        boolean isDue = nowNanos - sinceNanos >= pauseNanos;
+        if (isDue) {
+            await(gap, Math.min(MAX_PAUSE_NANOS, 2 * pauseNanos), nowNanos);
+        }
+        return isDue;
+    }
+
+    private void await(Gap data, long nanos, long nowNanos) {
+        sent = data;
+        pauseNanos = nanos;
+        sinceNanos = nowNanos;
     }
 }

@@ -152,6 +152,7 @@ class SendEndpoint extends SendChannelEndpoint {
         path.onSent(length);
         int sent = transmit(buffer);
         if (sent != length) {
+            outflow.onRefusedSend();
             sockets.retrySoon();
         }
         return sent;
@@ -341,7 +342,7 @@ class SendEndpoint extends SendChannelEndpoint {
     public void onNakMessage(NakFlyweight message, UnsafeBuffer buffer, int length, InetSocketAddress from) {
         pause(TransportCounter.PAUSES_FOR_LOSS);
         Outflow outflow = outflows.get(message.sessionId());
-        if (outflow != null) {
+        if (outflow != null && outflow.streamId() == message.streamId()) {
             outflow.onNak(message);
         }
         path.onLoss();
