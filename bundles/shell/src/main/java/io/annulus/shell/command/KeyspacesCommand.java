@@ -6,9 +6,6 @@ import io.annulus.api.ring.KeyspaceQuorum;
 import io.annulus.api.ring.RingState;
 import io.annulus.shell.Node;
 import io.annulus.shell.Words;
-import io.annulus.support.config.ConfigFile;
-import io.annulus.support.config.Values;
-import io.annulus.support.config.keys.KeyspaceKeys;
 import java.io.PrintStream;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,12 +33,12 @@ public final class KeyspacesCommand extends ListAction {
                 settings -> {
                     Map<String, Object> fields = fields(settings, Quorums.latest(ring, settings, List.of()));
                     fields.put("source", sources.get(settings.name()));
-                    Values values = inForce(annulus, settings);
-                    fields.put("maxTtlMillis", values.get(KeyspaceKeys.MAX_TTL_MILLIS));
-                    fields.put("defaultTtlMillis", values.get(KeyspaceKeys.DEFAULT_TTL_MILLIS));
-                    fields.put("merge", values.text(KeyspaceKeys.MERGE));
-                    fields.put("feed", values.get(KeyspaceKeys.FEED));
-                    fields.put("maxVersionsBehind", values.get(KeyspaceKeys.MAX_VERSIONS_BEHIND));
+                    Map<String, String> values = inForce(annulus, settings);
+                    fields.put("maxTtlMillis", number(values, "maxTtlMillis"));
+                    fields.put("defaultTtlMillis", number(values, "defaultTtlMillis"));
+                    fields.put("merge", values.getOrDefault("merge", ""));
+                    fields.put("feed", Boolean.parseBoolean(values.get("feed")));
+                    fields.put("maxVersionsBehind", number(values, "maxVersionsBehind"));
                     return fields;
                 },
                 List.of(
@@ -66,7 +63,8 @@ public final class KeyspacesCommand extends ListAction {
                         inForce(annulus, settings)));
     }
 
-    private static List<?> row(KeyspaceSettings settings, KeyspaceQuorum quorum, String source, Values values) {
+    private static List<?> row(
+            KeyspaceSettings settings, KeyspaceQuorum quorum, String source, Map<String, String> values) {
         return List.of(
                 settings.name(),
                 settings.modeText(),
@@ -80,21 +78,22 @@ public final class KeyspacesCommand extends ListAction {
                 Words.of(settings.durability()),
                 Words.of(settings.storage().compression()),
                 source,
-                ttl(values.get(KeyspaceKeys.MAX_TTL_MILLIS)),
-                ttl(values.get(KeyspaceKeys.DEFAULT_TTL_MILLIS)));
+                ttl(number(values, "maxTtlMillis")),
+                ttl(number(values, "defaultTtlMillis")));
     }
 
     private static String ttl(long millis) {
         return millis == 0 ? "none" : millis + " ms";
     }
 
-    private static Values inForce(Annulus annulus, KeyspaceSettings settings) {
-        return Values.of(
-                KeyspaceKeys.FILE,
-                ConfigFile.missing(settings.name()),
-                annulus.keyspace(settings.name())
-                        .map(keyspace -> keyspace.records().configuration())
-                        .orElse(Map.of()));
+    private static long number(Map<String, String> values, String key) {
+        return Long.parseLong(values.getOrDefault(key, "0"));
+    }
+
+    private static Map<String, String> inForce(Annulus annulus, KeyspaceSettings settings) {
+        return annulus.keyspace(settings.name())
+                .map(keyspace -> keyspace.records().configuration())
+                .orElse(Map.of());
     }
 
     /** The keys are those of the configuration; N, R and W are what the ring says, where it says them. */
