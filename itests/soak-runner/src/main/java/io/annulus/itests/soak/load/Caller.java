@@ -66,7 +66,7 @@ final class Caller {
                 Stream.concat(Stream.of(keyspace), Stream.of(arguments)).toList());
         run.latency(keyspace, System.nanoTime() - startNanos);
         run.count(command + ", " + reply.ending().name().toLowerCase(Locale.ROOT));
-        target.called(node, keyspace, reply, startMillis);
+        target.called(node, keyspace, reply.naming(command + " " + arguments[0]), startMillis);
         return reply;
     }
 
