@@ -5,7 +5,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Decides which NAKs of one stream are answered. A receiver keeps reporting a gap while the retransmission waits in its own socket, and
- * each further copy would lengthen that queue. The pause before the same data is sent again therefore doubles, and begins anew when the
+ * each further copy would lengthen that queue. The pause before the same data is sent again therefore doubles, and resets when the
  * gap shrinks. Loop only.
  */
 final class Retransmissions {
