@@ -121,9 +121,12 @@ final class ClusterChecks {
 
     /** The check "serving" covers this node. */
     private static Stream<Fault> membersServing(Patient patient) {
-        return of(patient).flatMap(annulus -> patient.others().opinions().entrySet().stream()
-                .filter(other -> !other.getKey().equals(annulus.status().self().node()))
-                .flatMap(other -> memberServing(annulus, other.getKey(), other.getValue())));
+        return of(patient).flatMap(annulus -> {
+            NodeId self = annulus.status().self().node();
+            return patient.others().opinions().entrySet().stream()
+                    .filter(other -> !other.getKey().equals(self))
+                    .flatMap(other -> memberServing(annulus, other.getKey(), other.getValue()));
+        });
     }
 
     private static Stream<Fault> memberServing(Annulus annulus, NodeId node, NodeOpinion opinion) {
