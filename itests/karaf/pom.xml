@@ -16,8 +16,6 @@
     <annulus.unpublished>true</annulus.unpublished>
     <!-- How often LifecycleIT installs and removes the features; -Dannulus.rounds=20 looks closer. -->
     <annulus.rounds>6</annulus.rounds>
-    <!-- How much of the README ManualIT runs: start or all. -->
-    <annulus.readme>start</annulus.readme>
   </properties>
 
   <dependencies>
@@ -254,7 +252,6 @@
             <annulus.release>${annulus.release}</annulus.release>
             <karaf.version>${karaf.version}</karaf.version>
             <annulus.rounds>${annulus.rounds}</annulus.rounds>
-            <annulus.readme>${annulus.readme}</annulus.readme>
             <org.ops4j.pax.url.mvn.localRepository>${settings.localRepository}</org.ops4j.pax.url.mvn.localRepository>
           </systemPropertyVariables>
         </configuration>
@@ -267,12 +264,6 @@
       <id>rolling-upgrade</id>
       <properties>
         <it.test>RollingUpgradeProof</it.test>
-      </properties>
-    </profile>
-    <profile>
-      <id>thorough</id>
-      <properties>
-        <annulus.readme>all</annulus.readme>
       </properties>
     </profile>
   </profiles>

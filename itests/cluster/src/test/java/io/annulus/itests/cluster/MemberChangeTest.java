@@ -26,6 +26,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -59,6 +60,7 @@ class MemberChangeTest {
 
     /** One joins; while it copies, an owner is killed for ever, and another takes its place. */
     @Test
+    @Tag("thorough")
     void nothingIsLostWhileMembersComeAndDie() throws Exception {
         try (PipedOutputStream end = new PipedOutputStream();
                 PipedInputStream input = new PipedInputStream(end)) {

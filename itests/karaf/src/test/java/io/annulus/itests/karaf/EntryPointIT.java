@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,6 +51,7 @@ class EntryPointIT {
     }
 
     @Test
+    @Tag("thorough")
     void variablesApplyToPartialAndEmptyFiles() throws Exception {
         ProcessBuilder start = process("sh", work + "/bin/annulus-node");
         start.environment().put("ANNULUS_NODE_PORT", Integer.toString(Ports.free()));

@@ -9,8 +9,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.AnnotatedElementContext;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -38,6 +38,7 @@ class ManualIT {
     }
 
     @Test
+    @Tag("thorough")
     void productionPageWorks() throws Exception {
         assertWorks(Files.readString(ROOT.resolve("docs/production.md")));
     }
@@ -48,10 +49,7 @@ class ManualIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(
-            named = "annulus.readme",
-            matches = "all",
-            disabledReason = "Starts many Karafs; use -Pthorough.")
+    @Tag("thorough")
     void restOfTheReadmeWorks() throws Exception {
         assertWorks(readmeParts()[1]);
     }

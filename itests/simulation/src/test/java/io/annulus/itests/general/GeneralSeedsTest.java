@@ -7,6 +7,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Seeds of the general simulation. The system property {@code annulus.general.runs} sets their number, and {@code annulus.seed} the first. */
@@ -39,6 +40,12 @@ class GeneralSeedsTest {
 
     @Test
     void aSeedRepeatsExactly() {
+        assertEquals(GeneralRun.of(Plan.of(FIRST), Seams.NONE), GeneralRun.of(Plan.of(FIRST), Seams.NONE));
+    }
+
+    @Test
+    @Tag("thorough")
+    void aSeedWithNearlyAllIngredientsRepeatsExactly() {
         Plan everything = new Plan(FIRST, EnumSet.complementOf(EnumSet.of(Ingredient.LSM, Ingredient.LEAP)));
         assertEquals(GeneralRun.of(everything, Seams.NONE), GeneralRun.of(everything, Seams.NONE));
     }

@@ -10,6 +10,7 @@ import io.annulus.itests.model.ConsensusModel.Bug;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Two operations across a topology change, and three without one. Later operations have higher ballots. */
 class ConsensusModelTest {
     @Test
+    @Tag("thorough")
     void everyInterleavingIsLinearizable() {
         models(Bug.NONE).forEach(model -> {
             assertEquals(Optional.empty(), model.violation());

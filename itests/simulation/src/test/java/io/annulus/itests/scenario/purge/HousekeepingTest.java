@@ -30,6 +30,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -45,6 +46,7 @@ class HousekeepingTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 6})
+    @Tag("thorough")
     void theRowIsReachedInASmallRing(int linkedSize) {
         Figure row = new Housekeeping(8, linkedSize).measure(SEED, 1).get(0);
         assertTrue(row.reached(), row.measured());
