@@ -59,9 +59,10 @@ public final class GeneralMain {
         Checks checks = new Checks();
         AtomicLong next = new AtomicLong(first);
         // Seeds are taken in order, so that an interrupted run has covered a range.
-        long failed = LongStream.range(0, count)
+        long failed = LongStream.range(0, Runtime.getRuntime().availableProcessors())
                 .parallel()
-                .mapToObj(any -> GeneralRun.of(plans.apply(next.getAndIncrement()), Seams.NONE))
+                .flatMap(core -> LongStream.generate(next::getAndIncrement).takeWhile(seed -> seed < first + count))
+                .mapToObj(seed -> GeneralRun.of(plans.apply(seed), Seams.NONE))
                 .filter(result -> {
                     synchronized (pairs) {
                         pairs.add(result.met());
