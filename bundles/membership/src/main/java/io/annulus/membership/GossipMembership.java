@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -162,7 +163,7 @@ public final class GossipMembership implements Membership, Presence, RingFollowe
         if (!closed) {
             timePoll.onRing(ring);
             protocol.peers().follow(ring);
-            seeds.alsoSeek(() -> ring.members().stream()
+            seeds.alsoSeek(() -> Stream.concat(ring.members().stream(), ring.targetMembers().stream())
                     .filter(owner -> member(owner.node()).isEmpty())
                     .map(RingMember::endpoint)
                     .filter(address -> !isBarred(address))

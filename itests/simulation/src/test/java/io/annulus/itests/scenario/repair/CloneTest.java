@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Assertions;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -54,6 +55,21 @@ class CloneTest {
         assertArrayEquals(
                 size == 3 && withAllNodes ? new byte[0] : new byte[] {1},
                 clone.node(1).storage().system().read("addresses-unconfirmed").orElseThrow());
+    }
+
+    @Test
+    void aCloneDoesNotSeekANodeThatJoinsTheOriginal() {
+        original.add();
+        original.awaitSteady();
+        original.commitUnforced(original.joining(4));
+        original.node(4).kill();
+        original.seconds(1);
+
+        SimulatedRing clone = startClone(3, true);
+        clone.seconds(30);
+
+        assertEquals(4, clone.ring(1).targetMembers().size());
+        assertEquals(Set.of(), sentToOriginal);
     }
 
     private SimulatedRing startClone(int size, boolean withAllNodes) {

@@ -81,6 +81,24 @@ class NewAddressesTest {
         assertEquals("value", nodes.get(2, "key"));
     }
 
+    @Test
+    void theOnlySeedFindsAJoiningNodeAfterItHasMoved() {
+        SimulatedRing nodes = unitRing(1, 1).start();
+        nodes.put(1, "key", "value", WriteOptions.all());
+        nodes.add();
+        nodes.awaitSteady();
+        nodes.commitUnforced(nodes.joining(2));
+        Endpoint moved = SimulatedWorld.endpoint(11);
+
+        nodes.node(1).kill();
+        nodes.node(1).moveTo(moved, List.of(moved));
+        nodes.start(1);
+        nodes.awaitSettled();
+
+        assertEquals(2, nodes.ring(1).members().size());
+        assertEquals("value", nodes.get(2, "key"));
+    }
+
     /** Its own vote would pass for proof that the copy is the latest, so the ring keeps its old address until an operator acts. */
     @Test
     void aNodeJoinsAtTheFormerAddressOfASoleOwnerOnAMovedDirectory() {
