@@ -49,6 +49,8 @@ class RegionOperationsTest extends RegionsFixture {
         assertFalse(isReportedAfter(true, 40));
         assertFalse(isReportedAfter(false, 4));
         assertTrue(isReportedAfter(true, 30));
+        assertTrue(isReportedAfter(false, 5));
+        assertTrue(isReportedAfter(true, 5));
         assertFalse(isReportedAfter(false, 20));
         assertFalse(isReportedAfter(true, 40));
     }

@@ -46,6 +46,10 @@ public final class ActiveLink {
     private Optional<Shipper> shipper = Optional.empty();
     private long wellNanos;
     private long failedNanos;
+
+    /** The latest cause, from the end of the tolerated time until the link has recovered. */
+    private Optional<String> holdUp = Optional.empty();
+
     private long senderId;
 
     /** Since when this node has been an owner and the link has been {@link #intactLink}. A restore of the region restarts every owner. */
@@ -123,8 +127,10 @@ public final class ActiveLink {
         LinkStatus status = status().on(channel.link().settings());
         if (!status.problem().isEmpty()) {
             failedNanos = local.now();
+            holdUp = Optional.of(status.problem()).filter(any -> local.millisSince(wellNanos) > TOLERATED_MILLIS);
         } else if (local.millisSince(failedNanos) > RECOVERY_MILLIS) {
             wellNanos = local.now();
+            holdUp = Optional.empty();
         }
         return status;
     }
@@ -220,10 +226,10 @@ public final class ActiveLink {
                     Problem.REGIONS,
                     "The link to region " + region + " holds back last-write-wins keyspaces: " + clocks.get() + "."));
         }
-        if (!status.problem().isEmpty() && local.millisSince(wellNanos) > TOLERATED_MILLIS) {
+        if (holdUp.isPresent()) {
             return Optional.of(Problem.degraded(
                     Problem.REGIONS,
-                    "The link to region " + region + " is held up: " + status.problem()
+                    "The link to region " + region + " is held up: " + holdUp.get()
                             + ". The affected writes wait in this region, and their tombstones are not purged. Check kv:regions. If that region is lost, run kv:region detach "
                             + region + "."));
         }

@@ -59,15 +59,14 @@ class PrometheusTest {
                 east.node(1).ask("singleton broken");
                 assertFaultsShow(prometheus);
                 assertEveryQueryWorks(prometheus);
+                String events = east.node(0).process().output();
                 assertEquals(
                         List.of("problem/found"),
-                        east.node(0)
-                                .process()
-                                .output()
-                                .lines()
+                        events.lines()
                                 .filter(line -> line.matches("problem/\\w+ regions .*"))
                                 .map(line -> line.split(" ")[0])
-                                .toList());
+                                .toList(),
+                        events);
 
                 east.node(0).kill();
                 east.node(1).kill();
