@@ -164,7 +164,7 @@ public final class GossipMembership implements Membership, Presence, RingFollowe
             timePoll.onRing(ring);
             protocol.peers().follow(ring);
             seeds.alsoSeek(() -> Stream.concat(ring.members().stream(), ring.targetMembers().stream())
-                    .filter(owner -> member(owner.node()).isEmpty())
+                    .filter(owner -> statusOf(owner.node()) == MemberStatus.DOWN)
                     .map(RingMember::endpoint)
                     .filter(address -> !isBarred(address))
                     .toList());

@@ -70,7 +70,7 @@ final class SeedList {
         return endpoints;
     }
 
-    /** Adds the ring's members that gossip does not know. After all seeds have moved, only the ring tells them where the others are. */
+    /** Adds the ring's members that are down or unknown to gossip. After all seeds have moved, only the ring tells them where the others are. */
     void alsoSeek(Supplier<List<Endpoint>> members) {
         unheard = members;
     }

@@ -123,6 +123,29 @@ class NewAddressesTest {
                 nodes.ring(1).members().stream().map(RingMember::endpoint).toList());
     }
 
+    @Test
+    void aMemberThatIsDownAtAnotherAddressIsSoughtAtItsAddressInTheRing() {
+        SimulatedRing nodes = unitRing(1, 1).start();
+        Endpoint former = nodes.node(1).settings().endpoint();
+        Endpoint moved = SimulatedWorld.endpoint(11);
+        nodes.add();
+        nodes.awaitSteady();
+        nodes.stop(1, 2);
+        nodes.node(1).store().move();
+        nodes.node(1).moveTo(moved, List.of(moved));
+        nodes.node(2).moveTo(nodes.node(2).settings().endpoint(), List.of(moved));
+        nodes.start(1, 2);
+        nodes.seconds(15);
+        assertEquals(former, nodes.ring(2).members().get(0).endpoint());
+
+        nodes.node(1).kill();
+        nodes.node(1).moveTo(former, List.of(former));
+        nodes.node(1).restart();
+        nodes.seconds(30);
+
+        assertEquals(2, nodes.annulus(2).status().membersUp());
+    }
+
     /** The coordinator still has the old address, where it believes the node up. */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5})
