@@ -276,7 +276,8 @@ final class NodeWork {
                 node.node().stop();
                 node.node().store().declareLatest();
                 start(region, node);
-            } else if (hasOnlyOldAddresses(region, node)) {
+            } else if (region.addresses.needsNewSeeds(region, node)) {
+                stage.note("OPERATOR gives " + node.node() + " the new seeds");
                 restart(region, List.of(node));
             }
         }
@@ -311,21 +312,6 @@ final class NodeWork {
                         || problem.kind().equals(Problem.BACKUP)
                                 && problem.message().contains("Declare that directory the latest")
                                 && Region.ringOf(node).members().size() == 1);
-    }
-
-    /** No member looks for a node outside the ring. If all of them have moved, it needs the new seeds, which it reads at its start. */
-    private boolean hasOnlyOldAddresses(Region region, SimulatedAnnulus node) {
-        return stage.struck.contains(Fault.ADDRESS_CHANGED)
-                && node.serves()
-                && node.annulus().orElseThrow().ring().standing() == RingState.Standing.CLIENT
-                && node.annulus().orElseThrow().members().stream()
-                        .filter(view -> !view.member().node().equals(Region.idOf(node)))
-                        .noneMatch(view -> view.member()
-                                .endpoint()
-                                .equals(region.node(view.member().node())
-                                        .node()
-                                        .settings()
-                                        .endpoint()));
     }
 
     void start(Region region, SimulatedAnnulus node) {

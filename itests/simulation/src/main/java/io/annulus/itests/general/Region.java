@@ -31,6 +31,7 @@ final class Region {
     final Settings settings;
     final SimulatedRing rig;
     final SimulatedDns dns = new SimulatedDns();
+    final KnownAddresses addresses = new KnownAddresses();
 
     /** Rises when the operator replaces data, as by a restore. Operations that span a change of era are not judged. */
     int era;
@@ -108,7 +109,7 @@ final class Region {
         rig = SimulatedRing.of(founders)
                 .in(stage.world, name)
                 .wiring(settings::wiring)
-                .seams(seams.under(settings).under(dns))
+                .seams(seams.under(settings).under(dns).under(addresses))
                 .upkeep(settings.upkeep())
                 .bootOn(machines);
         nodes = rig.nodes();
