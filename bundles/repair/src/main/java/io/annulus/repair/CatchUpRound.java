@@ -39,6 +39,9 @@ final class CatchUpRound {
             end(round.get());
         } else if (!round.get().adopts(ring)) {
             round.get().continueWith(ring, pairs.apply(ring), manner);
+        } else if (missed.pending().orElse(report) != report) {
+            report = missed.pending().orElseThrow();
+            round.get().repeat(pairs.apply(ring));
         }
     }
 

@@ -9,6 +9,7 @@ import io.annulus.repair.ServedKeyspaces.Served;
 import io.annulus.spi.repair.Span;
 import io.annulus.spi.storage.MerkleLeaves;
 import io.annulus.spi.storage.TokenPrefix;
+import io.annulus.support.loop.Backoff;
 import io.annulus.support.loop.Steps;
 import io.annulus.support.peer.Calls;
 import java.util.ArrayDeque;
@@ -25,11 +26,11 @@ import java.util.function.Consumer;
  */
 final class Comparison {
 
-    /** The other owner may have to read the arc from its disk first. */
-    private static final int TIMEOUT_MILLIS = 120_000;
+    /** A request may be lost, or the other owner may have to read the arc from its disk first. */
+    private static final Backoff TIMEOUT = new Backoff(15_000, 120_000);
 
     /** How often a request is repeated to an owner that is still reading: six hours. */
-    private static final int MOST_REPEATS = 180;
+    private static final int MOST_REPEATS = 182;
 
     /** No ring has this arc, so an owner of any version refuses a request for it without reading. */
     private static final int NO_ARC = -1;
@@ -140,7 +141,7 @@ final class Comparison {
         }
         requests.ask(
                 pair.other(),
-                TIMEOUT_MILLIS,
+                TIMEOUT.millis(repeats),
                 id -> new SumsRequest(id, keyspace.wireName(), pair.arcBits(), pair.arc(), group, sum(own)),
                 reply -> {
                     if (reply.isEmpty() && repeats < MOST_REPEATS) {

@@ -50,6 +50,10 @@ final class Round {
     private final Set<ArcPair.Id> finished = new HashSet<>();
     private final List<ArcPair> failed = new ArrayList<>();
     private Optional<Comparison> running = Optional.empty();
+
+    /** The comparison that ran at the last {@link #repeat}, whose result does not count. */
+    private Optional<Comparison> outdated = Optional.empty();
+
     private Ring ring;
     private Manner manner;
     private int total;
@@ -106,6 +110,20 @@ final class Round {
         total = pairs.size();
         compared = total - todo.size() - (running.isPresent() ? 1 : 0);
         goOn();
+    }
+
+    /** Has the round compare all its pairs from now on. Those that it has begun come last, so that frequent calls starve no arc. */
+    void repeat(List<ArcPair> pairs) {
+        Set<ArcPair.Id> due = new HashSet<>();
+        todo.forEach(pair -> due.add(pair.id()));
+        running.ifPresent(comparison -> due.add(comparison.pair().id()));
+        pairs.stream().filter(pair -> !due.contains(pair.id())).forEach(todo::add);
+        outdated = running;
+        finished.clear();
+        failed.clear();
+        unserved.clear();
+        compared = 0;
+        tries = 0;
     }
 
     void close() {
@@ -193,7 +211,9 @@ final class Round {
         running = Optional.empty();
         differing += comparison.differing();
         records += comparison.records();
-        if (comparison.problem().isEmpty()) {
+        if (outdated.equals(Optional.of(comparison))) {
+            todo.add(comparison.pair());
+        } else if (comparison.problem().isEmpty()) {
             compared++;
             finished.add(comparison.pair().id());
             if (manner.copies() || comparison.differing() == 0) {

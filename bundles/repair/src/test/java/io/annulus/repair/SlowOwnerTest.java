@@ -42,6 +42,17 @@ class SlowOwnerTest {
     }
 
     @Test
+    void aLostRequestIsSoonRepeated() {
+        long until = movers.world.nanos() + Duration.ofSeconds(1).toNanos();
+        movers.world.network().deliverOnly((from, message) -> movers.world.nanos() > until);
+
+        asker.run(() -> movers.repairs.get(asker).compare(false));
+        movers.world.runFor(Duration.ofSeconds(30));
+
+        assertEquals(requested().total(), requested().compared());
+    }
+
+    @Test
     void anOwnerThatAnswersNothingIsGivenUp() {
         movers.world.network().deliverOnly((from, message) -> !(message instanceof SumsReply));
 
