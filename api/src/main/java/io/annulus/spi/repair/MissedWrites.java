@@ -32,7 +32,7 @@ public final class MissedWrites {
         return reported > read(REPAIRED) ? OptionalLong.of(reported) : OptionalLong.empty();
     }
 
-    /** Records that a round, which began after a report, is complete. */
+    /** Records that every arc was compared after a report. */
     public void repaired(long report, Completion<String> completion) {
         write(REPAIRED, report, completion);
     }

@@ -3,6 +3,7 @@ package io.annulus.repair;
 import io.annulus.api.ring.Ring;
 import io.annulus.api.runtime.Completion;
 import io.annulus.spi.repair.MissedWrites;
+import io.annulus.spi.storage.DiskSpace;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -39,7 +40,7 @@ final class CatchUpRound {
             end(round.get());
         } else if (!round.get().adopts(ring)) {
             round.get().continueWith(ring, pairs.apply(ring), manner);
-        } else if (missed.pending().orElse(report) != report) {
+        } else if (missed.pending().orElse(report) != report && hasSpace()) {
             report = missed.pending().orElseThrow();
             round.get().repeat(pairs.apply(ring));
         }
@@ -47,6 +48,11 @@ final class CatchUpRound {
 
     void close() {
         round.ifPresent(Round::close);
+    }
+
+    /** A node whose disk is full, or nearly so, reports every value that it skips, so its round would never pause. */
+    private boolean hasSpace() {
+        return environment.storage().space().pressure() == DiskSpace.Pressure.NONE;
     }
 
     private void begin(Ring ring) {

@@ -11,6 +11,7 @@ import io.annulus.spi.repair.MissedWrites;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -48,5 +49,28 @@ class CatchUpRoundTest {
 
         IntStream.range(0, KEYS).forEach(i -> assertEquals(Set.of(i), Movers.held(asker, "key" + i)));
         assertEquals(List.of(1, 1, 2, 2, 3, 3, 0, 0, 1), askedArcs);
+    }
+
+    @Test
+    void theReportsOfAFullNodeDoNotKeepItsRoundRunning() {
+        movers.world.network().deliverOnly((from, message) -> {
+            if (message instanceof SumsRequest request) {
+                askedArcs.add(request.arc());
+            }
+            return true;
+        });
+        IntStream.range(0, KEYS).forEach(i -> movers.put(movers.nodes.get(1), "key" + i, i));
+        asker.store().setRoom(OptionalLong.of(-1));
+
+        int quietSeconds = 0;
+        for (int second = 0; second < 600 && quietSeconds < 50; second++) {
+            askedArcs.clear();
+            asker.run(() -> missed.report(succeeding()));
+            movers.world.runFor(Duration.ofSeconds(1));
+            quietSeconds = askedArcs.isEmpty() ? quietSeconds + 1 : 0;
+        }
+
+        assertEquals(50, quietSeconds);
+        assertTrue(missed.pending().isPresent());
     }
 }
