@@ -47,8 +47,8 @@ public final class ActiveLink {
     private long wellNanos;
     private long failedNanos;
 
-    /** The latest cause, from the end of the tolerated time until the link has recovered. */
-    private Optional<String> holdUp = Optional.empty();
+    /** From the end of the tolerated time until the link has recovered. */
+    private boolean isHeldUp;
 
     private long senderId;
 
@@ -127,10 +127,10 @@ public final class ActiveLink {
         LinkStatus status = status().on(channel.link().settings());
         if (!status.problem().isEmpty()) {
             failedNanos = local.now();
-            holdUp = Optional.of(status.problem()).filter(any -> local.millisSince(wellNanos) > TOLERATED_MILLIS);
+            isHeldUp = local.millisSince(wellNanos) > TOLERATED_MILLIS;
         } else if (local.millisSince(failedNanos) > RECOVERY_MILLIS) {
             wellNanos = local.now();
-            holdUp = Optional.empty();
+            isHeldUp = false;
         }
         return status;
     }
@@ -226,10 +226,15 @@ public final class ActiveLink {
                     Problem.REGIONS,
                     "The link to region " + region + " holds back last-write-wins keyspaces: " + clocks.get() + "."));
         }
-        if (holdUp.isPresent()) {
+        if (isHeldUp && status.problem().isEmpty()) {
             return Optional.of(Problem.degraded(
                     Problem.REGIONS,
-                    "The link to region " + region + " is held up: " + holdUp.get()
+                    "The link to region " + region + " is held up: it has only just begun to work again. Wait 10 s."));
+        }
+        if (isHeldUp) {
+            return Optional.of(Problem.degraded(
+                    Problem.REGIONS,
+                    "The link to region " + region + " is held up: " + status.problem()
                             + ". The affected writes wait in this region, and their tombstones are not purged. Check kv:regions. If that region is lost, run kv:region detach "
                             + region + "."));
         }
