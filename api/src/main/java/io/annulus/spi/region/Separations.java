@@ -18,6 +18,9 @@ import java.util.stream.LongStream;
 public final class Separations {
     private static final String PREFIX = "separated/";
 
+    /** Begins the names of all values with a {@link #foreignPrefix}. */
+    public static final String FOREIGN = "foreign/";
+
     private Separations() {}
 
     /** Present until this region has caught up with another after a separation, or after the restore of a backup. */
@@ -31,16 +34,41 @@ public final class Separations {
 
     /** The least {@link #purgedMillis} of all regions, also of those that are not linked yet; {@code Long.MAX_VALUE} if there is none. */
     public static long earliestMillis(AgreedValues agreed, String keyspace) {
+        if (!agreed.under(foreignPrefix(keyspace)).isEmpty()) {
+            return 0;
+        }
         List<Link> senders = new Links(agreed)
                 .all().stream().filter(link -> link.receives(keyspace)).toList();
         boolean isChecked = !senders.isEmpty()
                 && senders.stream().allMatch(link -> RestoredData.isChecked(agreed, keyspace, link.region()));
         return LongStream.concat(
-                        agreed.under(PREFIX).entrySet().stream()
-                                .filter(entry -> entry.getKey().endsWith("/" + keyspace))
-                                .mapToLong(entry -> Long.parseLong(entry.getValue())),
+                        regions(agreed, keyspace).stream()
+                                .flatMap(region -> agreed.get(nameOf(region, keyspace)).stream())
+                                .mapToLong(Long::parseLong),
                         restoredMillis(agreed, keyspace).filter(any -> !isChecked))
                 .reduce(Long.MAX_VALUE, Math::min);
+    }
+
+    /** Of the agreed values that name the regions whose purges, of any time, a third region's values may have missed. */
+    public static String foreignPrefix(String keyspace) {
+        return FOREIGN + keyspace + "/";
+    }
+
+    /** The regions with which this one has not caught up since it stopped receiving a keyspace from them. */
+    public static List<String> regions(AgreedValues agreed, String keyspace) {
+        return agreed.under(PREFIX).keySet().stream()
+                .filter(name -> name.endsWith("/" + keyspace))
+                .map(name -> name.substring(0, name.indexOf('/')))
+                .toList();
+    }
+
+    /** For an empty keyspace that begins to receive from a region: it holds nothing of its former senders. */
+    public static AgreedValues withoutOthers(AgreedValues before, String region, String keyspace) {
+        AgreedValues agreed = before;
+        for (String other : regions(before, keyspace)) {
+            agreed = other.equals(region) ? agreed : agreed.without(nameOf(other, keyspace));
+        }
+        return agreed;
     }
 
     private static LongStream restoredMillis(AgreedValues agreed, String keyspace) {

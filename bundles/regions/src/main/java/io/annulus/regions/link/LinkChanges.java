@@ -55,9 +55,12 @@ public final class LinkChanges {
 
     /** When a keyspace was last known to be empty, or 0. Restored data is older than any such time. */
     public static long emptyMillis(AgreedValues agreed, String keyspace) {
-        return RestoredData.of(agreed, keyspace).isPresent()
-                ? 0
-                : Math.max(Generation.of(agreed, keyspace).millis(), number(agreed, EMPTY + keyspace));
+        return RestoredData.of(agreed, keyspace).isPresent() ? 0 : emptiedMillis(agreed, keyspace);
+    }
+
+    /** The same, even if a backup was restored afterwards. */
+    public static long emptiedMillis(AgreedValues agreed, String keyspace) {
+        return Math.max(Generation.of(agreed, keyspace).millis(), number(agreed, EMPTY + keyspace));
     }
 
     /** When a keyspace was last detached from a region, or 0. */

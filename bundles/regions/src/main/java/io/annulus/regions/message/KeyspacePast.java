@@ -8,7 +8,7 @@ package io.annulus.regions.message;
  * @param sharedMillis the wall time up to which it has missed no purge of the greeting region; -1 if it cannot tell
  * @param assumedMillis the wall time up to which it may have purged, including the purges below feature level 3
  */
-public record KeyspacePast(long purgedMillis, long era, long sharedMillis, long assumedMillis) {
+public record KeyspacePast(long purgedMillis, long era, long sharedMillis, long assumedMillis, Provenance provenance) {
     /** Also that of a region which runs the second release. */
-    public static final KeyspacePast UNKNOWN = new KeyspacePast(0, 0, 0, 0);
+    public static final KeyspacePast UNKNOWN = new KeyspacePast(0, 0, 0, 0, Provenance.NONE);
 }

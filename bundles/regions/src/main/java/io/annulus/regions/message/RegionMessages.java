@@ -43,6 +43,9 @@ public final class RegionMessages {
     /** The numbers of a welcome that the second release sends too. */
     private static final int WELCOME_NUMBERS = 3;
 
+    /** Ends the key of an item in a welcome. No keyspace has such a name, so a node that does not know the item ignores it. */
+    private static final String PROVENANCE = "/provenance";
+
     private RegionMessages() {}
 
     /** The wire form, without an id. */
@@ -257,30 +260,43 @@ public final class RegionMessages {
         return new Reply.Refused(why);
     }
 
-    /** The pasts follow in the order of the greeting, and then the feature level. */
+    /** The pasts follow in the order of the greeting, and then the feature level. The items are refusals and provenances. */
     private static RegionReply wire(RegionRequest hello, Reply.Welcome welcome) {
         List<Long> numbers = new ArrayList<>(List.of(welcome.ticket(), welcome.wallMillis(), welcome.linkId()));
-        List<Item> refusals = new ArrayList<>();
+        List<Item> items = new ArrayList<>();
         for (Item keyspace : hello.items()) {
             String name = Utf8.text(keyspace.key());
             KeyspacePast past = welcome.pasts().get(name);
             numbers.addAll(List.of(past.purgedMillis(), past.era(), past.sharedMillis(), past.assumedMillis()));
             Optional.ofNullable(welcome.refusals().get(name))
-                    .ifPresent(why -> refusals.add(new Item(keyspace.key(), 0, Utf8.bytes(why))));
+                    .ifPresent(why -> items.add(new Item(keyspace.key(), 0, Utf8.bytes(why))));
+            Provenance provenance = past.provenance();
+            if (!provenance.equals(Provenance.NONE)) {
+                items.add(new Item(
+                        Utf8.bytes(name + PROVENANCE),
+                        provenance.emptiedMillis(),
+                        Utf8.bytes(String.join("\n", provenance.followed()))));
+            }
         }
         numbers.add(welcome.featureLevel());
-        return new RegionReply(0, Status.DONE, "", numbers, refusals);
+        return new RegionReply(0, Status.DONE, "", numbers, items);
     }
 
     private static Reply welcome(RegionRequest hello, RegionReply wire) {
         List<Long> all = wire.numbers();
         Iterator<Long> rest = all.listIterator(WELCOME_NUMBERS);
         Map<String, KeyspacePast> pasts = new HashMap<>();
-        for (Item item : hello.items()) {
-            pasts.put(Utf8.text(item.key()), new KeyspacePast(orZero(rest), orZero(rest), orZero(rest), orZero(rest)));
+        Map<String, Item> items = new HashMap<>();
+        wire.items().forEach(item -> items.put(Utf8.text(item.key()), item));
+        for (Item keyspace : hello.items()) {
+            String name = Utf8.text(keyspace.key());
+            Provenance provenance = Optional.ofNullable(items.remove(name + PROVENANCE))
+                    .map(item -> new Provenance(Utf8.text(item.record()).lines().toList(), item.hash()))
+                    .orElse(Provenance.NONE);
+            pasts.put(name, new KeyspacePast(orZero(rest), orZero(rest), orZero(rest), orZero(rest), provenance));
         }
         Map<String, String> refusals = new HashMap<>();
-        wire.items().forEach(item -> refusals.put(Utf8.text(item.key()), Utf8.text(item.record())));
+        items.forEach((name, item) -> refusals.put(name, Utf8.text(item.record())));
         boolean isSecondRelease = !rest.hasNext();
         long level = isSecondRelease ? FeatureLevel.SECOND : rest.next();
         return new Reply.Welcome(all.get(0), all.get(1), all.get(2), pasts, refusals, level, isSecondRelease);

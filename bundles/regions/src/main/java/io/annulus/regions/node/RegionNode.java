@@ -21,6 +21,7 @@ import io.annulus.regions.local.Sums;
 import io.annulus.regions.local.Surveys;
 import io.annulus.regions.message.Reply;
 import io.annulus.regions.message.Request;
+import io.annulus.regions.purge.ForeignValues;
 import io.annulus.regions.purge.JointPurges;
 import io.annulus.regions.purge.MissedPurges;
 import io.annulus.regions.purge.Pins;
@@ -181,7 +182,9 @@ public final class RegionNode {
             return new Shipper(local, host, outlet, ledger, syncs, unlogged, new CoOwners(local, host, members));
         };
         MissedPurges missed = new MissedPurges(local, host, system, channel, surveys);
-        return new ActiveLink(local, host, outlet, missed, roll, shippers, this::passOn);
+        ForeignValues foreign = new ForeignValues(local, channel, this::channel, surveys, missed::knowsOfNone);
+        return new ActiveLink(
+                local, host, outlet, new ActiveLink.PurgeChecks(missed, foreign), roll, shippers, this::passOn);
     }
 
     private void onRequest(NodeId from, Request request, Consumer<Reply> reply) {

@@ -10,6 +10,7 @@ import io.annulus.api.region.Regions;
 import io.annulus.api.ring.Ring;
 import io.annulus.api.runtime.Completion;
 import io.annulus.regions.LinkNetwork;
+import io.annulus.regions.link.ForeignMarks;
 import io.annulus.regions.link.Homes;
 import io.annulus.regions.link.LinkChanges;
 import io.annulus.regions.local.LocalRing;
@@ -233,7 +234,15 @@ final class RegionService implements Regions {
         long id = local.runtime().random().nextLong() | 1;
         List<String> refilled = LinkChanges.refilled(local.agreed(), addition, local.wallMillis());
         if (refilled.isEmpty()) {
-            agree(addition.link(), ring -> LinkChanges.added(ring, addition, id, local.wallMillis()), done);
+            agree(
+                    addition.link(),
+                    ring -> ForeignMarks.following(
+                            ring,
+                            addition,
+                            LinkChanges.added(ring, addition, id, local.wallMillis()),
+                            local.wallMillis(),
+                            this::isInStep),
+                    done);
             return;
         }
         String refusal = "The link was not added, because the linearizable keyspaces " + refilled
@@ -243,6 +252,10 @@ final class RegionService implements Regions {
                 addition.link(),
                 ring -> LinkChanges.withNextHomes(ring, addition, local.wallMillis()),
                 Completions.then(done, any -> done.onFailure(new IllegalArgumentException(refusal))));
+    }
+
+    private boolean isInStep(String region, String keyspace) {
+        return node.link(region).filter(link -> link.isInStep(keyspace)).isPresent();
     }
 
     private CompletionStage<RegionLink> change(String region, UnaryOperator<AgreedValues> step) {

@@ -1,14 +1,17 @@
 package io.annulus.regions.purge;
 
 import io.annulus.api.admin.FeatureLevel;
+import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.SystemStore;
 import io.annulus.regions.link.CatchUps;
 import io.annulus.regions.link.Channel;
+import io.annulus.regions.link.ForeignMarks;
 import io.annulus.regions.link.Homes;
 import io.annulus.regions.link.LinkChanges;
 import io.annulus.regions.local.LocalRing;
 import io.annulus.regions.local.Surveys;
 import io.annulus.regions.message.KeyspacePast;
+import io.annulus.regions.message.Provenance;
 import io.annulus.regions.message.Reply.Lag;
 import io.annulus.spi.backup.RestoreMark;
 import io.annulus.spi.backup.RestoredData;
@@ -20,6 +23,7 @@ import io.annulus.spi.region.Separations;
 import io.annulus.spi.ring.AgreedValues;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -81,8 +85,9 @@ public final class MissedPurges {
     }
 
     /** Whether the other region has said how far it has purged, and this one is not behind that. */
-    public boolean knowsOfNone(LinkedKeyspace keyspace) {
-        return channel.pastOf(keyspace.settings().name()).isPresent() && !isBehind(keyspace);
+    public boolean knowsOfNone(String name) {
+        return channel.pastOf(name).isPresent()
+                && host.keyspace(name).filter(keyspace -> !isBehind(keyspace)).isPresent();
     }
 
     /** A truncation or a restore of the home removes records without tombstones. */
@@ -230,14 +235,37 @@ public final class MissedPurges {
                 ended.run();
             }
         });
-        catchUps.reach(0, obstacle -> obstacle.ifPresentOrElse(why -> ended.run(), announce));
+        Provenance provenance =
+                channel.pastOf(name).map(KeyspacePast::provenance).orElse(Provenance.NONE);
+        Runnable next = theirs > keyspace.announcedPurgeMillis()
+                ? () -> markOthers(name, provenance, announce, ended)
+                : announce;
+        catchUps.reach(0, obstacle -> obstacle.ifPresentOrElse(why -> ended.run(), next));
+    }
+
+    /** The time of a region that may have missed the purges of another sender would hide that this region has missed them too. */
+    private void markOthers(String name, Provenance provenance, Runnable done, Runnable failed) {
+        List<String> others = ForeignMarks.senders(local.agreed(), name).stream()
+                .filter(other ->
+                        !other.equals(region()) && !provenance.followed().contains(other))
+                .toList();
+        if (others.isEmpty()) {
+            done.run();
+        } else {
+            local.rings()
+                    .agree(
+                            ring -> ForeignMarks.marked(ring.agreed(), others, name, ring.epoch()),
+                            Completion.of(ring -> done.run(), stillDue -> failed.run()));
+        }
     }
 
     /** While the time of purge is not past, as after a clock was set back, even new values would look old. */
     private void endAcceptance(LinkedKeyspace keyspace, CatchUps catchUps, Runnable ended) {
         String name = keyspace.settings().name();
         Optional<String> acceptance = LinkChanges.acceptance(local.agreed(), region(), name);
-        if (acceptance.isEmpty() || keyspace.purgedMillis() >= local.wallMillis()) {
+        if (acceptance.isEmpty()
+                || ForeignMarks.of(local.agreed(), region(), name).isPresent()
+                || keyspace.purgedMillis() >= local.wallMillis()) {
             ended.run();
             return;
         }

@@ -3,6 +3,7 @@ package io.annulus.regions.receive;
 import io.annulus.api.region.RegionLink;
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.regions.LinkNetwork;
+import io.annulus.regions.link.ForeignMarks;
 import io.annulus.regions.link.Homes;
 import io.annulus.regions.link.RegionClocks;
 import io.annulus.regions.link.Terms;
@@ -151,13 +152,15 @@ public final class Gateway implements LinkNetwork.Server {
 
         private KeyspacePast pastOf(LinkedKeyspace keyspace) {
             boolean isSure = active.apply(region)
-                    .filter(link -> link.missed().knowsOfNone(keyspace))
+                    .filter(link -> link.isInStep(keyspace.settings().name()))
                     .isPresent();
             return new KeyspacePast(
                     keyspace.announcedPurgeMillis(),
                     Homes.era(local.agreed(), keyspace.settings().name()),
                     isSure ? Separations.sharedMillis(local.agreed(), region, keyspace) : -1,
-                    keyspace.purgedMillis());
+                    keyspace.purgedMillis(),
+                    ForeignMarks.provenance(
+                            local.agreed(), region, keyspace.settings().name()));
         }
 
         private void dispatch(Link link, Request request, Consumer<Reply> reply, Runnable refuse) {

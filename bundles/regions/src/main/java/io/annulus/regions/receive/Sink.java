@@ -75,12 +75,13 @@ public final class Sink {
             reply.accept(new Reply.Refused("the gateway " + local.self() + " is overloaded"));
             return;
         }
+        long epoch = local.epoch();
         long bytes = ship.bytes();
         waitingBytes += bytes;
         Runnable release = () -> waitingBytes -= bytes;
         Consumer<OldValues.Result> store =
                 admitted -> races.find(keyspace, admitted.safe(), ship.isBacklog(), sentMillis, losers -> {
-                    new Shipment(keyspace, admitted.safe(), ship).start(deadlineNanos, release, result -> {
+                    new Shipment(keyspace, admitted.safe(), ship, epoch).start(deadlineNanos, release, result -> {
                         if (result instanceof Reply.Refused) {
                             reply.accept(result);
                         } else {
@@ -111,11 +112,13 @@ public final class Sink {
         private final LinkedKeyspace keyspace;
         private final boolean isBacklog;
         private final boolean needsAll;
-        private final long epoch = local.epoch();
+        private final long epoch;
         private final Set<Quorum> quorums = new HashSet<>();
         private final Map<RingMember, List<Entry>> byOwner = new LinkedHashMap<>();
 
-        Shipment(LinkedKeyspace keyspace, List<Entry> records, Request.Ship ship) {
+        /** @param epoch in which the check of the records began; it does not hold in a later one */
+        Shipment(LinkedKeyspace keyspace, List<Entry> records, Request.Ship ship, long epoch) {
+            this.epoch = epoch;
             this.keyspace = keyspace;
             this.isBacklog = ship.isBacklog();
             this.needsAll = ship.isForAllOwners() || keyspace.needsAllOwners();
@@ -130,6 +133,11 @@ public final class Sink {
                 return;
             }
             String name = keyspace.settings().name();
+            if (epoch != local.epoch()) {
+                drained.run();
+                reply.accept(refusal(name, Map.of()));
+                return;
+            }
             members.gather(
                             byOwner.keySet(),
                             owner -> new Request.Store(name, keyspace.wireName(), epoch, isBacklog, byOwner.get(owner)),

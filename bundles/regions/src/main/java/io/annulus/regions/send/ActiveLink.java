@@ -12,6 +12,7 @@ import io.annulus.regions.local.Roll;
 import io.annulus.regions.message.Reply.NodeStatus;
 import io.annulus.regions.message.Reply.Progress;
 import io.annulus.regions.message.Request;
+import io.annulus.regions.purge.ForeignValues;
 import io.annulus.regions.purge.MissedPurges;
 import io.annulus.spi.region.Links.Link;
 import io.annulus.spi.region.RegionHost;
@@ -21,7 +22,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** One link on this node: its channel and, if the link sends, its shipper. Owned by the event loop. */
 public final class ActiveLink {
@@ -31,17 +34,24 @@ public final class ActiveLink {
     /** A link that fails again sooner has not recovered. A full sync that starts again, for example, takes a moment to meet the same refusal. */
     private static final long RECOVERY_MILLIS = 10_000;
 
+    /** The two ways in which this region can lack deletes that the other one has purged. */
+    public record PurgeChecks(MissedPurges missed, ForeignValues foreign) {}
+
     private final LocalRing local;
     private final RegionHost host;
     private final Outlet outlet;
     private final Channel channel;
     private final MissedPurges missed;
+    private final ForeignValues foreign;
     private final Roll roll;
     private final Supplier<Shipper> shippers;
     private final Consumer<Link> lostSender;
 
     private final Map<Request.AskLag, CatchUps> catchUps =
             new TreeMap<>(Comparator.comparing(Request.AskLag::keyspace).thenComparing(Request.AskLag::isForPurge));
+
+    /** By keyspace, the waits before a time of purge is adopted. They disregard foreign values, whose check needs that time. */
+    private final Map<String, CatchUps> adoptions = new TreeMap<>();
 
     private Optional<Shipper> shipper = Optional.empty();
     private long wellNanos;
@@ -62,7 +72,7 @@ public final class ActiveLink {
             LocalRing local,
             RegionHost host,
             Outlet outlet,
-            MissedPurges missed,
+            PurgeChecks checks,
             Roll roll,
             Supplier<Shipper> shippers,
             Consumer<Link> lostSender) {
@@ -70,7 +80,8 @@ public final class ActiveLink {
         this.host = host;
         this.outlet = outlet;
         this.channel = outlet.channel();
-        this.missed = missed;
+        this.missed = checks.missed();
+        this.foreign = checks.foreign();
         this.roll = roll;
         this.shippers = shippers;
         this.lostSender = lostSender;
@@ -100,8 +111,21 @@ public final class ActiveLink {
     public CatchUps catchUps(Request.AskLag question) {
         return catchUps.computeIfAbsent(
                 question,
-                same -> new CatchUps(
-                        local, channel, roll, missed::obstacle, question, () -> local.millisSince(intactNanos)));
+                same -> newCatchUps(question, name -> missed.obstacle(name).or(() -> foreign.obstacle(name))));
+    }
+
+    /** Whether this region is known to have missed no purge of the other one. */
+    public boolean isInStep(String keyspace) {
+        return missed.knowsOfNone(keyspace) && foreign.obstacle(keyspace).isEmpty();
+    }
+
+    private CatchUps newCatchUps(Request.AskLag question, Function<String, Optional<String>> obstacle) {
+        return new CatchUps(local, channel, roll, obstacle, question, () -> local.millisSince(intactNanos));
+    }
+
+    private List<CatchUps> allCatchUps() {
+        return Stream.concat(catchUps.values().stream(), adoptions.values().stream())
+                .toList();
     }
 
     /** Returns the status afterwards. */
@@ -122,8 +146,10 @@ public final class ActiveLink {
         }
         followSender();
         shipper.ifPresent(Shipper::tick);
-        missed.tick(this::catchUps);
-        List.copyOf(catchUps.values()).forEach(CatchUps::tick);
+        missed.tick(name -> adoptions.computeIfAbsent(
+                name, same -> newCatchUps(new Request.AskLag(name, false), missed::obstacle)));
+        foreign.tick();
+        allCatchUps().forEach(CatchUps::tick);
         LinkStatus status = status().on(channel.link().settings());
         if (!status.problem().isEmpty()) {
             failedNanos = local.now();
@@ -155,7 +181,7 @@ public final class ActiveLink {
         shipper.ifPresent(Shipper::close);
         outlet.credit().close();
         channel.close(why);
-        List.copyOf(catchUps.values()).forEach(waiting -> waiting.close(why));
+        allCatchUps().forEach(waiting -> waiting.close(why));
     }
 
     /** The wall time after which a write of this region may not have reached the other one. */
@@ -201,6 +227,7 @@ public final class ActiveLink {
                 channel.isUp()
                         ? refusal.or(() -> shipper.flatMap(Shipper::problem))
                                 .or(missed::problem)
+                                .or(foreign::problem)
                                 .orElse("")
                         : channel.problem());
     }
@@ -229,7 +256,8 @@ public final class ActiveLink {
         if (isHeldUp && status.problem().isEmpty()) {
             return Optional.of(Problem.degraded(
                     Problem.REGIONS,
-                    "The link to region " + region + " is held up: it has only just begun to work again. Wait 10 s."));
+                    "The link to region " + region + " is held up: it has only just begun to work again. Wait "
+                            + RECOVERY_MILLIS / 1_000 + " s."));
         }
         if (isHeldUp) {
             return Optional.of(Problem.degraded(

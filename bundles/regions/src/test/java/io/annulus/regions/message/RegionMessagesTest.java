@@ -20,9 +20,17 @@ class RegionMessagesTest {
     @Test
     void theNumbersOfAWelcomeHaveAFixedOrderAndMoreMayFollow() {
         List<Long> numbers = List.of(1L, 2L, 3L, 4L, 5L, 6L, 7L, 8L, 9L);
-        Reply welcome = new Welcome(1, 2, 3, Map.of("carts", new KeyspacePast(4, 5, 6, 7)), Map.of(), 8, false);
+        Reply welcome = new Welcome(
+                1, 2, 3, Map.of("carts", new KeyspacePast(4, 5, 6, 7, Provenance.NONE)), Map.of(), 8, false);
         assertEquals(welcome, RegionMessages.decode(hello, RegionReply.done(numbers)));
         assertEquals(RegionReply.done(numbers.subList(0, 8)), RegionMessages.encode(hello, welcome));
+    }
+
+    @Test
+    void aProvenanceTravelsBesideTheRefusalOfItsKeyspace() {
+        KeyspacePast past = new KeyspacePast(4, 5, 6, 7, new Provenance(List.of("north", "south"), 9));
+        Reply welcome = new Welcome(1, 2, 3, Map.of("carts", past), Map.of("carts", "no"), 4, false);
+        assertEquals(welcome, RegionMessages.decode(hello, RegionMessages.encode(hello, welcome)));
     }
 
     @Test

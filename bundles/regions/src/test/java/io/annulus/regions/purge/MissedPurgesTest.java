@@ -10,6 +10,7 @@ import io.annulus.api.region.RegionLink;
 import io.annulus.regions.TestRegion;
 import io.annulus.regions.local.Surveys;
 import io.annulus.regions.message.KeyspacePast;
+import io.annulus.regions.message.Provenance;
 import io.annulus.regions.message.Reply.Lag;
 import io.annulus.regions.message.Reply.NodeStatus;
 import io.annulus.regions.message.Reply.Progress;
@@ -81,18 +82,18 @@ class MissedPurgesTest {
         fallBehind(RegionLink.Direction.RECEIVE);
         east.host.purgedMillis = THEIRS + 1;
         agree("separated/west/carts", THEIRS - 1);
-        assertFalse(missed.knowsOfNone(east.host));
+        assertFalse(missed.knowsOfNone("carts"));
         agree("empty/carts", THEIRS);
         east.answer(Request.AskLag.class, new Lag(0, 0));
-        assertTrue(missed.knowsOfNone(east.host));
+        assertTrue(missed.knowsOfNone("carts"));
     }
 
     private void assertAdoptsAfterCatchingUp() {
         assertEquals(Optional.empty(), missed.obstacle("carts"));
-        assertFalse(missed.knowsOfNone(east.host));
+        assertFalse(missed.knowsOfNone("carts"));
         east.answer(Request.AskLag.class, new Lag(0, 0));
         assertEquals(THEIRS, east.host.purgedMillis);
-        assertTrue(missed.knowsOfNone(east.host));
+        assertTrue(missed.knowsOfNone("carts"));
     }
 
     private void agree(String name, long value) {
@@ -102,7 +103,7 @@ class MissedPurgesTest {
 
     private void fallBehind(RegionLink.Direction direction) {
         east = new TestRegion(direction);
-        east.west.past = new KeyspacePast(THEIRS, 0, 0, THEIRS);
+        east.west.past = new KeyspacePast(THEIRS, 0, 0, THEIRS, Provenance.NONE);
         missed = new MissedPurges(
                 east.local,
                 east.host,

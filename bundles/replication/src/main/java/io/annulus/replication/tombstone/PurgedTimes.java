@@ -81,6 +81,9 @@ public final class PurgedTimes implements PastPurges.Times {
     /** The members of which half were last asked to confirm. A majority of other members may know more. */
     private List<RingMember> askedMembers = List.of();
 
+    /** The check of a third region's values follows a new time without a quiet time, so a change of these ends the last confirmation. */
+    private Map<String, String> foreign = Map.of();
+
     private long knownEpoch;
     private boolean awaitsUpgrade;
 
@@ -224,6 +227,10 @@ public final class PurgedTimes implements PastPurges.Times {
             return;
         }
         knownEpoch = ring.epoch();
+        if (!foreign.equals(ring.agreed().under(Separations.FOREIGN))) {
+            foreign = ring.agreed().under(Separations.FOREIGN);
+            confirmedNanos = OptionalLong.empty();
+        }
         if (ring.featureLevel() < FeatureLevel.THIRD) {
             awaitsUpgrade = true;
         } else if (awaitsUpgrade) {

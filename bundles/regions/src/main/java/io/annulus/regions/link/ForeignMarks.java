@@ -1,0 +1,124 @@
+package io.annulus.regions.link;
+
+import io.annulus.api.admin.FeatureLevel;
+import io.annulus.api.ring.Ring;
+import io.annulus.regions.message.Provenance;
+import io.annulus.spi.region.Links;
+import io.annulus.spi.region.Links.Link;
+import io.annulus.spi.region.Separations;
+import io.annulus.spi.ring.AgreedValues;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiPredicate;
+import java.util.stream.Stream;
+
+/**
+ * Marks a sending region whose purges this one may have missed whatever its own time of purge says, because values or that time came from a third region. Pure.
+ *
+ * <p>Agreed value {@code foreign/KEYSPACE/REGION}: the epoch in which it was set, and the word {@code checking} once a full sync was started for it.
+ */
+public final class ForeignMarks {
+    private static final String CHECKING = " checking";
+
+    private ForeignMarks() {}
+
+    public static Optional<String> of(AgreedValues agreed, String region, String keyspace) {
+        return agreed.get(Separations.foreignPrefix(keyspace) + region);
+    }
+
+    /**
+     * Completes the addition of a link. Where a keyspace gains a sender beside others, it marks the new one and those that are not known to be in step.
+     *
+     * @param ring before the addition
+     * @param isInStep by region and keyspace, whether this region is known to have missed no purge
+     */
+    public static AgreedValues following(
+            Ring ring,
+            LinkChanges.Addition addition,
+            AgreedValues added,
+            long nowMillis,
+            BiPredicate<String, String> isInStep) {
+        if (ring.featureLevel() < FeatureLevel.THIRD) {
+            return added;
+        }
+        String region = addition.link().region();
+        AgreedValues agreed = added;
+        for (String keyspace : LinkChanges.find(added, region).received()) {
+            List<String> earlier = senders(ring.agreed(), keyspace);
+            if (earlier.isEmpty() && addition.empty().contains(keyspace)) {
+                agreed = Separations.withoutOthers(
+                        agreed.withoutAll(Separations.foreignPrefix(keyspace)), region, keyspace);
+            }
+            if (!earlier.contains(region)
+                    && !addition.linearizable().contains(keyspace)
+                    && !otherSources(agreed, region, keyspace).isEmpty()) {
+                List<String> unsure = Stream.concat(
+                                earlier.stream().filter(other -> !isInStep.test(other, keyspace)),
+                                Stream.of(region).filter(any -> !hasSharedPurge(added, region, keyspace, nowMillis)))
+                        .toList();
+                agreed = marked(agreed, unsure, keyspace, ring.epoch());
+            }
+        }
+        return agreed;
+    }
+
+    public static AgreedValues marked(AgreedValues before, List<String> regions, String keyspace, long epoch) {
+        AgreedValues agreed = before;
+        for (String region : regions) {
+            agreed = agreed.with(Separations.foreignPrefix(keyspace) + region, Long.toString(epoch));
+        }
+        return agreed;
+    }
+
+    /** Starts the full sync in which a marked region checks all records. */
+    public static AgreedValues checking(AgreedValues agreed, String region, String keyspace) {
+        return LinkChanges.synced(agreed, region)
+                .with(
+                        Separations.foreignPrefix(keyspace) + region,
+                        of(agreed, region, keyspace).orElseThrow() + CHECKING);
+    }
+
+    public static boolean isChecking(String mark) {
+        return mark.endsWith(CHECKING);
+    }
+
+    public static AgreedValues ended(AgreedValues agreed, String region, String keyspace) {
+        return agreed.without(Separations.foreignPrefix(keyspace) + region);
+    }
+
+    /** The present and former senders of a keyspace, apart from one. */
+    public static List<String> otherSources(AgreedValues agreed, String region, String keyspace) {
+        return Stream.concat(senders(agreed, keyspace).stream(), Separations.regions(agreed, keyspace).stream())
+                .filter(other -> !other.equals(region))
+                .distinct()
+                .toList();
+    }
+
+    public static List<String> senders(AgreedValues agreed, String keyspace) {
+        return new Links(agreed)
+                .all().stream()
+                        .filter(link -> link.receives(keyspace))
+                        .map(Link::region)
+                        .toList();
+    }
+
+    /** What this region tells another about its values. */
+    public static Provenance provenance(AgreedValues agreed, String listener, String keyspace) {
+        List<String> followed = senders(agreed, keyspace).stream()
+                .filter(region -> !region.equals(listener)
+                        && Separations.purgedMillis(agreed, region, keyspace).isEmpty())
+                .filter(region -> of(agreed, region, keyspace).isEmpty())
+                .toList();
+        return followed.isEmpty()
+                ? Provenance.NONE
+                : new Provenance(followed, LinkChanges.emptiedMillis(agreed, keyspace));
+    }
+
+    /** Whether the present data has shared a purge with a former sender. Its separation then says which ones it has missed. */
+    private static boolean hasSharedPurge(AgreedValues agreed, String region, String keyspace, long nowMillis) {
+        long millis = Separations.purgedMillis(agreed, region, keyspace).orElse(0);
+        return millis > LinkChanges.emptiedMillis(agreed, keyspace)
+                && millis <= nowMillis
+                && of(agreed, region, keyspace).isEmpty();
+    }
+}

@@ -1,0 +1,206 @@
+package io.annulus.itests.scenario.regions;
+
+import static io.annulus.itests.scenario.regions.Carts.KEYSPACE;
+import static io.annulus.itests.scenario.regions.Carts.assertHas;
+import static io.annulus.itests.scenario.regions.Carts.carts;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.annulus.api.region.RegionLink.Direction;
+import io.annulus.rig.sim.SimulatedRegion;
+import io.annulus.rig.sim.SimulatedRegions;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** North gets a value from west that east has deleted and purged. It must then not count as caught up with east. */
+class ThirdRegionDataTest {
+    private static final String DOUBT = "that region east has deleted and purged";
+
+    private final SimulatedRegions rings = new SimulatedRegions();
+    private final SimulatedRegion east = rings.region("east", carts(1));
+    private final SimulatedRegion west = rings.region("west", carts(1));
+    private final SimulatedRegion north = rings.region("north", carts(3));
+
+    /** What happens between the filling of north and its first contact with east. */
+    enum Meanwhile {
+        NOTHING,
+        WEST_PURGES,
+        WEST_IS_DETACHED,
+        WEST_IS_FILLED_AGAIN
+    }
+
+    @BeforeEach
+    void shareKeys() {
+        rings.link(east, west);
+        List.of("gone", "kept", "other").forEach(key -> east.put(key, "tea"));
+        west.catchUp(east);
+    }
+
+    @ParameterizedTest
+    @EnumSource(Meanwhile.class)
+    void aRegionThatAlsoSendsWaitsUntilTheValueIsDeleted(Meanwhile event) {
+        fillFromWestThenLinkEast(Direction.BOTH, event);
+
+        north.delete("gone");
+
+        north.catchUp(east);
+        assertEquals(List.of(Set.of(), Set.of("tea")), List.of(east.get("gone"), north.get("kept")));
+    }
+
+    @ParameterizedTest
+    @EnumSource(Meanwhile.class)
+    void aRegionThatOnlyReceivesWaitsForAnAcceptance(Meanwhile event) {
+        fillFromWestThenLinkEast(Direction.SEND, event);
+        assertHas(north.status(east).problem(), "kv:region add east --accept-old-data");
+
+        north.accept(north.linkTo(east).with(Direction.RECEIVE));
+
+        north.catchUp(east);
+    }
+
+    @Test
+    void aTruncationEndsTheDoubt() {
+        fillFromWestThenLinkEast(Direction.SEND, Meanwhile.WEST_IS_DETACHED);
+
+        north.detach(east);
+        rings.await(north.annulus(1).truncate(KEYSPACE));
+        north.add(north.linkTo(east).with(Direction.RECEIVE));
+
+        north.catchUp(east);
+        assertEquals(List.of(Set.of(), Set.of("tea")), List.of(north.get("gone"), north.get("kept")));
+    }
+
+    @Test
+    void aLinkThatIsAddedFirstButConnectsLastIsCheckedToo() {
+        purgeWithoutWest();
+        north.add(north.linkTo(east));
+        rings.link(west, north);
+        north.catchUp(west);
+
+        east.add(east.linkTo(north));
+
+        assertDoubt();
+    }
+
+    @Test
+    void theLaterTimeOfADetachedRegionDoesNotHideWhatARestoredOneHasMissed() {
+        rings.link(east, north);
+        rings.link(west, north);
+        rings.seconds(20);
+        north.backUp();
+        north.detach(west);
+        west.detach(north);
+        purgeWithoutWest();
+        west.purge("other");
+        north.restore(true);
+
+        west.accept(west.linkTo(north));
+        north.catchUp(west);
+
+        assertDoubt();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"BOTH", "SEND"})
+    void aNewRegionNeedsNoAcceptanceIfItsSendersHavePurgedTogether(Direction direction) {
+        SimulatedRegion former = rings.region("south", carts(1));
+        rings.link(west, former);
+        west.detach(former);
+        east.purge("gone");
+
+        north.add(north.linkTo(east).with(direction.opposite()));
+        rings.link(west, north, direction);
+        east.add(east.linkTo(north).with(direction));
+
+        north.catchUp(east);
+        north.catchUp(west);
+        assertEquals(List.of(Set.of(), Set.of("tea")), List.of(north.get("gone"), north.get("kept")));
+        east.purge("other");
+    }
+
+    @Test
+    void aRegionThatHasNeverMetEastCannotVouch() {
+        purgeWithoutWest();
+        west.purge("other");
+        SimulatedRegion south = rings.region("south", carts(1));
+        rings.link(west, south);
+        rings.seconds(10);
+        rings.link(south, north, Direction.SEND);
+        rings.seconds(10);
+        east.delete("other");
+
+        rings.link(east, north, Direction.SEND);
+
+        assertDoubt();
+    }
+
+    @Test
+    void aReceiverWithAFormerSenderNeedsNoAcceptanceToReturn() {
+        rings.link(east, north, Direction.SEND);
+        rings.link(west, north, Direction.SEND);
+        north.detach(west);
+        west.detach(north);
+        east.purge("gone");
+
+        north.detach(east);
+        rings.link(east, north, Direction.SEND);
+
+        north.catchUp(east);
+        assertEquals(Set.of(), north.get("gone"));
+    }
+
+    @Test
+    void twoLinkedReceiversNeedOneAcceptance() {
+        east.purge("gone");
+        SimulatedRegion south = rings.region("south", carts(1));
+        rings.link(north, south);
+
+        rings.link(east, north, Direction.SEND);
+        rings.link(east, south, Direction.SEND);
+        assertHas(south.failToCatchUp(east), DOUBT);
+
+        north.accept(north.linkTo(east).with(Direction.RECEIVE));
+
+        south.catchUp(east);
+        north.catchUp(east);
+        assertEquals(List.of(Set.of("tea"), Set.of("tea")), List.of(north.get("kept"), south.get("kept")));
+    }
+
+    private void fillFromWestThenLinkEast(Direction direction, Meanwhile event) {
+        purgeWithoutWest();
+        rings.link(west, north, direction);
+        north.catchUp(west);
+        switch (event) {
+            case NOTHING -> {}
+            case WEST_PURGES -> west.purge("other");
+            case WEST_IS_DETACHED -> north.detach(west);
+            case WEST_IS_FILLED_AGAIN -> {
+                west.detach(north);
+                rings.await(west.annulus(1).truncate(KEYSPACE));
+                rings.link(east, west);
+                rings.seconds(10);
+                west.add(west.linkTo(north).with(direction));
+            }
+        }
+        if (event == Meanwhile.WEST_PURGES) {
+            east.delete("other");
+        }
+        rings.link(east, north, direction);
+        assertDoubt();
+    }
+
+    private void purgeWithoutWest() {
+        east.detach(west);
+        west.detach(east);
+        east.purge("gone");
+    }
+
+    private void assertDoubt() {
+        rings.seconds(30);
+        assertEquals(Set.of("tea"), north.get("gone"));
+        assertHas(north.failToCatchUp(east), DOUBT);
+    }
+}
