@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.api.region.LinkStatus;
 import io.annulus.regions.message.KeyspacePast;
+import io.annulus.regions.message.Provenance;
 import io.annulus.regions.message.RegionMessages;
 import io.annulus.regions.message.Reply;
 import io.annulus.regions.message.Reply.Lag;
@@ -78,7 +79,7 @@ class RegionWireTest {
                 hello.keyspaces().get(1));
         Welcome welcome = (Welcome) reply("hello");
         Map<String, KeyspacePast> pasts =
-                Map.of("agreed", KeyspacePast.UNKNOWN, "carts", new KeyspacePast(0, 0, -1, 0));
+                Map.of("agreed", KeyspacePast.UNKNOWN, "carts", new KeyspacePast(0, 0, -1, 0, Provenance.NONE));
         assertEquals(Set.of("agreed"), welcome.refusals().keySet());
         assertEquals(
                 new Welcome(
