@@ -8,6 +8,7 @@ import io.annulus.simulator.history.Answer.Ending;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -20,8 +21,17 @@ class ClusterRunTest {
 
     @Test
     void clustersKeepTheirWord() {
+        assertNoFailures(Long.getLong("annulus.simulation.runs", 1_000));
+    }
+
+    @Test
+    @Tag("thorough")
+    void everyFaultStrikes() {
+        assertNoFailures(ENOUGH_FOR_ALL_FAULTS);
+    }
+
+    private static void assertNoFailures(long runs) {
         long first = Long.getLong("annulus.seed", 1);
-        long runs = Long.getLong("annulus.simulation.runs", 1_000);
         SeedRunner seeds = new SeedRunner().run(first, runs);
         System.out.println(runs + " seeds from annulus.seed = " + first + " on: " + seeds.tally());
         assertEquals(List.of(), seeds.failures());
