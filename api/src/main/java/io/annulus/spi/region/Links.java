@@ -205,6 +205,14 @@ public final class Links {
                 : all.stream().filter(link -> link.covers(keyspace)).toList();
     }
 
+    /** The regions from which this one receives a keyspace. */
+    public List<String> senders(String keyspace) {
+        return all.stream()
+                .filter(link -> link.receives(keyspace))
+                .map(Link::region)
+                .toList();
+    }
+
     /** The home region of a linearizable keyspace that is a copy here. Its ballots belong to that ring, so it stays a copy until it is truncated or promoted. */
     public Optional<String> homeOf(String keyspace) {
         return agreed.all().isEmpty()

@@ -37,10 +37,9 @@ public final class Separations {
         if (!agreed.under(foreignPrefix(keyspace)).isEmpty()) {
             return 0;
         }
-        List<Link> senders = new Links(agreed)
-                .all().stream().filter(link -> link.receives(keyspace)).toList();
+        List<String> senders = new Links(agreed).senders(keyspace);
         boolean isChecked = !senders.isEmpty()
-                && senders.stream().allMatch(link -> RestoredData.isChecked(agreed, keyspace, link.region()));
+                && senders.stream().allMatch(region -> RestoredData.isChecked(agreed, keyspace, region));
         return LongStream.concat(
                         regions(agreed, keyspace).stream()
                                 .flatMap(region -> agreed.get(nameOf(region, keyspace)).stream())
@@ -83,17 +82,16 @@ public final class Separations {
                 purgedMillis(agreed, region, keyspace.settings().name()).orElse(Long.MAX_VALUE));
     }
 
-    /** Completes a change of the link to a region. */
+    /** Completes a change of the link to a region. Below feature level 3 there is no time to keep, so a former sender gets a {@link #foreignPrefix} value. */
     public static AgreedValues following(
             RegionHost host, int featureLevel, String region, AgreedValues before, AgreedValues after) {
-        if (featureLevel < FeatureLevel.THIRD) {
-            return after;
-        }
         AgreedValues next = after;
         Optional<Link> link = new Links(after).to(region);
         List<String> received = link.map(Link::received).orElse(List.of());
         for (String keyspace : new Links(before).to(region).map(Link::received).orElse(List.of())) {
-            if (!received.contains(keyspace)
+            if (!received.contains(keyspace) && featureLevel < FeatureLevel.THIRD) {
+                next = next.with(foreignPrefix(keyspace) + region, "0");
+            } else if (!received.contains(keyspace)
                     && after.get(nameOf(region, keyspace)).isEmpty()) {
                 long millis = host.keyspace(keyspace)
                         .map(LinkedKeyspace::announcedPurgeMillis)

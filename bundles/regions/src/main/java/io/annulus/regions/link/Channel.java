@@ -203,6 +203,11 @@ public final class Channel {
                 .isPresent();
     }
 
+    /** By how much the clocks of the regions differ at least, in either direction; negative if they may agree. */
+    public long clockOffsetMillis() {
+        return clockOffsetMillis;
+    }
+
     public long sentBytes() {
         return sentBytes;
     }

@@ -1,12 +1,11 @@
 package io.annulus.regions.link;
 
-import io.annulus.api.admin.FeatureLevel;
 import io.annulus.api.ring.Ring;
 import io.annulus.regions.message.Provenance;
 import io.annulus.spi.region.Links;
-import io.annulus.spi.region.Links.Link;
 import io.annulus.spi.region.Separations;
 import io.annulus.spi.ring.AgreedValues;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiPredicate;
@@ -15,7 +14,7 @@ import java.util.stream.Stream;
 /**
  * Marks a sending region whose purges this one may have missed whatever its own time of purge says, because values or that time came from a third region. Pure.
  *
- * <p>Agreed value {@code foreign/KEYSPACE/REGION}: the epoch in which it was set, and the word {@code checking} once a full sync was started for it.
+ * <p>Agreed value {@code foreign/KEYSPACE/REGION}: the epoch in which it was set or 0, and the word {@code checking} once a full sync was started for it.
  */
 public final class ForeignMarks {
     private static final String CHECKING = " checking";
@@ -38,13 +37,10 @@ public final class ForeignMarks {
             AgreedValues added,
             long nowMillis,
             BiPredicate<String, String> isInStep) {
-        if (ring.featureLevel() < FeatureLevel.THIRD) {
-            return added;
-        }
         String region = addition.link().region();
         AgreedValues agreed = added;
         for (String keyspace : LinkChanges.find(added, region).received()) {
-            List<String> earlier = senders(ring.agreed(), keyspace);
+            List<String> earlier = new Links(ring.agreed()).senders(keyspace);
             if (earlier.isEmpty() && addition.empty().contains(keyspace)) {
                 agreed = Separations.withoutOthers(
                         agreed.withoutAll(Separations.foreignPrefix(keyspace)), region, keyspace);
@@ -88,23 +84,19 @@ public final class ForeignMarks {
 
     /** The present and former senders of a keyspace, apart from one. */
     public static List<String> otherSources(AgreedValues agreed, String region, String keyspace) {
-        return Stream.concat(senders(agreed, keyspace).stream(), Separations.regions(agreed, keyspace).stream())
+        return Stream.of(
+                        new Links(agreed).senders(keyspace),
+                        Separations.regions(agreed, keyspace),
+                        agreed.under(Separations.foreignPrefix(keyspace)).keySet())
+                .flatMap(Collection::stream)
                 .filter(other -> !other.equals(region))
                 .distinct()
                 .toList();
     }
 
-    public static List<String> senders(AgreedValues agreed, String keyspace) {
-        return new Links(agreed)
-                .all().stream()
-                        .filter(link -> link.receives(keyspace))
-                        .map(Link::region)
-                        .toList();
-    }
-
     /** What this region tells another about its values. */
-    public static Provenance provenance(AgreedValues agreed, String listener, String keyspace) {
-        List<String> followed = senders(agreed, keyspace).stream()
+    public static Provenance provenance(AgreedValues agreed, Links links, String listener, String keyspace) {
+        List<String> followed = links.senders(keyspace).stream()
                 .filter(region -> !region.equals(listener)
                         && Separations.purgedMillis(agreed, region, keyspace).isEmpty())
                 .filter(region -> of(agreed, region, keyspace).isEmpty())

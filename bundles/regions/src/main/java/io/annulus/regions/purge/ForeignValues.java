@@ -9,6 +9,7 @@ import io.annulus.regions.local.Surveys;
 import io.annulus.regions.message.KeyspacePast;
 import io.annulus.regions.message.Reply.Lag;
 import io.annulus.spi.region.Links;
+import io.annulus.spi.region.RegionHost;
 import io.annulus.spi.ring.AgreedValues;
 import io.annulus.support.loop.Steps;
 import java.util.List;
@@ -31,6 +32,7 @@ public final class ForeignValues {
     private static final long STEP_MILLIS = 1_000;
 
     private final LocalRing local;
+    private final RegionHost host;
     private final Channel channel;
     private final Function<String, Optional<Channel>> channels;
     private final Surveys surveys;
@@ -45,11 +47,13 @@ public final class ForeignValues {
     /** @param channels those of all links, by region */
     public ForeignValues(
             LocalRing local,
+            RegionHost host,
             Channel channel,
             Function<String, Optional<Channel>> channels,
             Surveys surveys,
             Predicate<String> hasTheirTime) {
         this.local = local;
+        this.host = host;
         this.channel = channel;
         this.channels = channels;
         this.surveys = surveys;
@@ -69,7 +73,8 @@ public final class ForeignValues {
     /** An obstacle that no full sync can remove. */
     public Optional<String> problem() {
         return channel.link().received().stream()
-                .filter(name -> hasWaited(name) && !channel.link().sends(name))
+                .filter(name ->
+                        !canCheck() || hasWaited(name) && !channel.link().sends(name))
                 .flatMap(name -> obstacle(name).stream())
                 .findFirst();
     }
@@ -139,28 +144,41 @@ public final class ForeignValues {
         return channel.pastOf(name)
                 .map(KeyspacePast::purgedMillis)
                 .filter(theirs -> theirs == 0
+                        || ForeignMarks.otherSources(local.agreed(), region(), name)
+                                .isEmpty()
                         || LinkChanges.accepts(local.agreed(), region(), name, theirs)
                         || !channel.link().sends(name) && isVouchedFor(name, theirs))
                 .isPresent();
     }
 
     private boolean isVouchedFor(String name, long theirMillis) {
-        long emptyMillis = LinkChanges.emptiedMillis(local.agreed(), name);
         return ForeignMarks.otherSources(local.agreed(), region(), name).stream()
                 .allMatch(source -> channels.apply(source)
-                        .filter(other -> other.link().receives(name))
-                        .flatMap(other -> other.pastOf(name))
-                        .filter(past -> past.purgedMillis() >= theirMillis
-                                && past.provenance().followed().contains(region())
-                                && past.provenance().emptiedMillis() <= emptyMillis)
+                        .filter(other -> other.link().receives(name) && vouches(other, name, theirMillis))
                         .isPresent());
     }
 
+    /** The other region must have been empty before this one. The margin covers clocks that differ now, or that differed then. */
+    private boolean vouches(Channel other, String name, long theirMillis) {
+        long marginMillis = host.keepMillis() + Math.max(0, other.clockOffsetMillis());
+        long latestMillis = Math.max(0, LinkChanges.emptiedMillis(local.agreed(), name) - marginMillis);
+        return other.pastOf(name)
+                .filter(past -> past.purgedMillis() >= theirMillis
+                        && past.provenance().followed().contains(region())
+                        && past.provenance().emptiedMillis() <= latestMillis)
+                .isPresent();
+    }
+
     private String advice(String name) {
+        if (!canCheck()) {
+            return MissedPurges.UPGRADE_ADVICE;
+        }
         return channel.link().sends(name)
                 ? "; a full sync checks that, see kv:regions"
-                : "; if that lasts after all regions are linked and have caught up, detach the links here, truncate the keyspace and add them again, or keep"
-                        + " the keys with kv:region add " + region() + " --accept-old-data";
+                : "; if that lasts after all regions are linked and have caught up, detach the links here, truncate the keyspace and add them again,"
+                        + " the one to " + region()
+                        + " first and the others a minute after its full sync, or keep the keys with kv:region add "
+                        + region() + " --accept-old-data";
     }
 
     /** Below feature level 4 the first member may not know the marks, so about one other member a second steps in. */
@@ -170,6 +188,10 @@ public final class ForeignValues {
                 || local.featureLevel() < FeatureLevel.FOURTH
                         && members > 0
                         && local.runtime().random().nextInt(members) == 0;
+    }
+
+    private boolean canCheck() {
+        return local.featureLevel() >= FeatureLevel.THIRD;
     }
 
     private boolean hasWaited(String name) {

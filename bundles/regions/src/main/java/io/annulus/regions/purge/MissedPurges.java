@@ -17,6 +17,7 @@ import io.annulus.spi.backup.RestoreMark;
 import io.annulus.spi.backup.RestoredData;
 import io.annulus.spi.identity.Marks;
 import io.annulus.spi.region.LinkedKeyspace;
+import io.annulus.spi.region.Links;
 import io.annulus.spi.region.Links.Link;
 import io.annulus.spi.region.RegionHost;
 import io.annulus.spi.region.Separations;
@@ -38,6 +39,8 @@ import java.util.function.Function;
  * that has served its purpose, so that a later restore needs a new one. Owned by the event loop.
  */
 public final class MissedPurges {
+    static final String UPGRADE_ADVICE = "; run kv:upgrade --commit here, so that this can be checked";
+
     /** Regions store the time of a joint purge one after the other, and the other side of a link learns of a change only with its next greeting. */
     private static final long PATIENCE_MILLIS = 3_000;
 
@@ -107,7 +110,7 @@ public final class MissedPurges {
 
     private String advice(String name) {
         if (!canAdopt()) {
-            return "; run kv:upgrade --commit here, so that this can be checked";
+            return UPGRADE_ADVICE;
         }
         if (isCopy(name)) {
             return Homes.strayAdvice(local.agreed());
@@ -245,10 +248,11 @@ public final class MissedPurges {
 
     /** The time of a region that may have missed the purges of another sender would hide that this region has missed them too. */
     private void markOthers(String name, Provenance provenance, Runnable done, Runnable failed) {
-        List<String> others = ForeignMarks.senders(local.agreed(), name).stream()
-                .filter(other ->
-                        !other.equals(region()) && !provenance.followed().contains(other))
-                .toList();
+        List<String> others = new Links(local.agreed())
+                .senders(name).stream()
+                        .filter(other -> !other.equals(region())
+                                && !provenance.followed().contains(other))
+                        .toList();
         if (others.isEmpty()) {
             done.run();
         } else {

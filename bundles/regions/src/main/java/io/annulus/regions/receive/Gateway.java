@@ -105,19 +105,42 @@ public final class Gateway implements LinkNetwork.Server {
         public void onRequest(RegionRequest wire, Consumer<RegionReply> answer) {
             Request request = RegionMessages.decode(wire);
             Consumer<Reply> reply = result -> answer.accept(RegionMessages.encode(wire, result));
+            if (request instanceof Request.Hello hello) {
+                confirmPurges(hello, isInTouch -> onLink(reply, link -> reply.accept(greet(link, hello, isInTouch))));
+            } else {
+                onLink(reply, link -> serve(link, wire, request, reply));
+            }
+        }
+
+        /** A welcome has the times of purge, which this node may have missed. One confirmation covers all keyspaces. */
+        private void confirmPurges(Request.Hello hello, Consumer<Boolean> isInTouch) {
+            hello.keyspaces().stream()
+                    .flatMap(offered -> host.keyspace(offered.name()).stream())
+                    .findFirst()
+                    .filter(any -> host.isInTouch())
+                    .ifPresentOrElse(
+                            keyspace ->
+                                    keyspace.confirmPurged(isKnown -> isInTouch.accept(isKnown && host.isInTouch())),
+                            () -> isInTouch.accept(host.isInTouch()));
+        }
+
+        private void onLink(Consumer<Reply> reply, Consumer<Link> next) {
             Links links = links();
             Optional<Link> link = links.to(region);
             if (link.isEmpty() || link.get().isPaused()) {
                 reply.accept(new Reply.Refused(
                         link.isEmpty() ? "the link was detached there" : LinkNetwork.pausedIn(links.name())));
-            } else if (request instanceof Request.Hello hello) {
-                reply.accept(greet(links.name(), link.get(), hello));
-            } else if (link.get().id() != linkId
-                    || !greeted.equals(Optional.of(link.get().settings()))) {
+            } else {
+                next.accept(link.get());
+            }
+        }
+
+        private void serve(Link link, RegionRequest wire, Request request, Consumer<Reply> reply) {
+            if (link.id() != linkId || !greeted.equals(Optional.of(link.settings()))) {
                 reply.accept(new Reply.Refused("the link has changed there"));
             } else {
                 dispatch(
-                        link.get(),
+                        link,
                         request,
                         reply,
                         () -> reply.accept(new Reply.Refused("the link does not allow a " + wire.kind()
@@ -125,13 +148,14 @@ public final class Gateway implements LinkNetwork.Server {
             }
         }
 
-        private Reply greet(String ownName, Link link, Request.Hello hello) {
+        private Reply greet(Link link, Request.Hello hello, boolean isInTouch) {
+            String ownName = links().name();
             keyspaces.clear();
             greeted = Optional.empty();
             Optional<String> objection = Terms.objection(ownName, link, hello);
-            if (objection.isPresent() || !host.isInTouch()) {
-                return new Reply.Refused(
-                        objection.orElse("the gateway " + local.self() + " does not reach most members of its ring"));
+            if (objection.isPresent() || !isInTouch) {
+                return new Reply.Refused(objection.orElse("the gateway " + local.self()
+                        + " does not reach most members of its ring, or their disks fail"));
             }
             Map<String, String> refusals = new HashMap<>();
             Map<String, KeyspacePast> pasts = new HashMap<>();
@@ -160,7 +184,7 @@ public final class Gateway implements LinkNetwork.Server {
                     isSure ? Separations.sharedMillis(local.agreed(), region, keyspace) : -1,
                     keyspace.purgedMillis(),
                     ForeignMarks.provenance(
-                            local.agreed(), region, keyspace.settings().name()));
+                            local.agreed(), links(), region, keyspace.settings().name()));
         }
 
         private void dispatch(Link link, Request request, Consumer<Reply> reply, Runnable refuse) {

@@ -207,15 +207,19 @@ public final class PurgedTimes implements PastPurges.Times {
         waiting.add(receiver);
         if (waiting.size() == 1) {
             List<RingMember> members = node.ring().members();
+            Map<String, String> marks = foreign;
             exchange(members, replies -> {
+                List<Consumer<Boolean>> receivers = List.copyOf(waiting);
+                waiting.clear();
+                if (!members.equals(node.ring().members()) || !marks.equals(foreign)) {
+                    receivers.forEach(this::confirm);
+                    return;
+                }
                 askedMembers = members;
                 boolean isKnown = Majority.isBlocked(replies.size(), members.size())
-                        && members.equals(node.ring().members())
                         && node.now() - began
                                 <= Math.max(freshNanos, TimeUnit.MILLISECONDS.toNanos(2L * TIMEOUT_MILLIS));
                 confirmedNanos = isKnown ? OptionalLong.of(began) : OptionalLong.empty();
-                List<Consumer<Boolean>> receivers = List.copyOf(waiting);
-                waiting.clear();
                 receivers.forEach(each -> each.accept(isKnown));
             });
         }
@@ -227,8 +231,9 @@ public final class PurgedTimes implements PastPurges.Times {
             return;
         }
         knownEpoch = ring.epoch();
-        if (!foreign.equals(ring.agreed().under(Separations.FOREIGN))) {
-            foreign = ring.agreed().under(Separations.FOREIGN);
+        Map<String, String> marks = ring.agreed().under(Separations.FOREIGN);
+        if (!foreign.equals(marks)) {
+            foreign = marks;
             confirmedNanos = OptionalLong.empty();
         }
         if (ring.featureLevel() < FeatureLevel.THIRD) {

@@ -5,15 +5,18 @@ import static io.annulus.itests.scenario.regions.Carts.assertHas;
 import static io.annulus.itests.scenario.regions.Carts.carts;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.annulus.api.admin.FeatureLevel;
 import io.annulus.api.region.RegionLink.Direction;
 import io.annulus.rig.sim.SimulatedRegion;
 import io.annulus.rig.sim.SimulatedRegions;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** North gets a value from west that east has deleted and purged. It must then not count as caught up with east. */
 class ThirdRegionDataTest {
@@ -59,6 +62,84 @@ class ThirdRegionDataTest {
         north.accept(north.linkTo(east).with(Direction.RECEIVE));
 
         north.catchUp(east);
+    }
+
+    @Test
+    void aRefilledSenderWhoseClocksAreBehindCannotVouch() {
+        List.of(east, west).forEach(region -> region.node(1).skewWall(Duration.ofMinutes(-10)));
+        rings.seconds(600);
+
+        fillFromWestThenLinkEast(Direction.SEND, Meanwhile.WEST_IS_FILLED_AGAIN);
+    }
+
+    @Test
+    void norCanItIfTheReceiversClocksWereAheadWhenItWasEmpty() {
+        purgeWithoutWest();
+        north.all().forEach(i -> north.node(i).skewWall(Duration.ofSeconds(15)));
+        rings.seconds(8);
+        rings.link(west, north, Direction.SEND);
+        north.all().forEach(i -> north.node(i).skewWall(Duration.ZERO));
+        fillWestAgain(Direction.SEND);
+
+        rings.link(east, north, Direction.SEND);
+
+        assertDoubt();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"kept", "detached", "reversed"})
+    void aRegionAtTheSecondFeatureLevelDoubtsToo(String linkToWest) {
+        SimulatedRegion old = rings.region("south", carts(1).featureLevel(FeatureLevel.SECOND));
+        purgeWithoutWest();
+        rings.link(west, old, Direction.SEND);
+        old.catchUp(west);
+        if (linkToWest.equals("detached")) {
+            old.detach(west);
+        } else if (linkToWest.equals("reversed")) {
+            old.add(old.linkTo(west).with(Direction.SEND));
+        }
+
+        rings.link(east, old, Direction.SEND);
+        assertHas(old.failToCatchUp(east), "kv:upgrade --commit");
+
+        old.installNewest();
+        old.stopAndStart(1);
+        rings.seconds(5);
+        rings.await(old.topology(1).commitUpgrade());
+        assertHas(old.failToCatchUp(east), DOUBT);
+        old.accept(old.linkTo(east).with(Direction.RECEIVE));
+        old.catchUp(east);
+    }
+
+    @Test
+    void aFormerReceiverRaisesNoDoubt() {
+        east.purge("gone");
+        SimulatedRegion old = rings.region("south", carts(1).featureLevel(FeatureLevel.SECOND));
+        rings.link(old, north, Direction.SEND);
+        old.put("own", "milk");
+        old.detach(north);
+
+        rings.link(east, old, Direction.SEND);
+
+        old.catchUp(east);
+        assertEquals(Set.of("tea"), old.get("kept"));
+    }
+
+    @Test
+    void theAdvisedOrderOfLinksNeedsNoAcceptanceBesideARefilledSender() {
+        purgeWithoutWest();
+        rings.link(west, north, Direction.SEND);
+        north.detach(west);
+        fillWestAgain(Direction.SEND);
+        rings.await(north.annulus(1).truncate(KEYSPACE));
+
+        rings.link(east, north, Direction.SEND);
+        rings.seconds(10);
+        north.add(north.linkTo(west).with(Direction.RECEIVE));
+
+        north.catchUp(east);
+        north.catchUp(west);
+        assertEquals(Set.of(), north.get("gone"));
     }
 
     @Test
@@ -153,16 +234,17 @@ class ThirdRegionDataTest {
     }
 
     @Test
-    void twoLinkedReceiversNeedOneAcceptance() {
+    void twoNewReceiversCannotVouchForEachOther() {
         east.purge("gone");
         SimulatedRegion south = rings.region("south", carts(1));
         rings.link(north, south);
 
         rings.link(east, north, Direction.SEND);
         rings.link(east, south, Direction.SEND);
+        north.accept(north.linkTo(east).with(Direction.RECEIVE));
         assertHas(south.failToCatchUp(east), DOUBT);
 
-        north.accept(north.linkTo(east).with(Direction.RECEIVE));
+        south.accept(south.linkTo(east).with(Direction.RECEIVE));
 
         south.catchUp(east);
         north.catchUp(east);
@@ -177,19 +259,21 @@ class ThirdRegionDataTest {
             case NOTHING -> {}
             case WEST_PURGES -> west.purge("other");
             case WEST_IS_DETACHED -> north.detach(west);
-            case WEST_IS_FILLED_AGAIN -> {
-                west.detach(north);
-                rings.await(west.annulus(1).truncate(KEYSPACE));
-                rings.link(east, west);
-                rings.seconds(10);
-                west.add(west.linkTo(north).with(direction));
-            }
+            case WEST_IS_FILLED_AGAIN -> fillWestAgain(direction);
         }
         if (event == Meanwhile.WEST_PURGES) {
             east.delete("other");
         }
         rings.link(east, north, direction);
         assertDoubt();
+    }
+
+    private void fillWestAgain(Direction direction) {
+        west.detach(north);
+        rings.await(west.annulus(1).truncate(KEYSPACE));
+        rings.link(east, west);
+        rings.seconds(10);
+        west.add(west.linkTo(north).with(direction));
     }
 
     private void purgeWithoutWest() {
