@@ -86,8 +86,10 @@ final class JoinLeader {
                 .map(MemberView::member)
                 .filter(node -> node.storeId() == from.storeId() && node.generation() == request.generation())
                 .map(node -> new RingMember(node.node(), node.endpoint(), node.storeId(), node.rack(), node.weight()));
-        Optional<String> objection = applicant.flatMap(node -> Target.objectionToJoin(
-                formation.whereabouts().located(ring.value()).layout(), node));
+        Optional<String> objection = applicant.flatMap(
+                node -> Target.objectionToJoin(ring.value().layout(), node).or(() -> formation
+                        .whereabouts()
+                        .takenAddress(ring.value().layout(), List.of(new RingChange.Join(node)))));
         applicant.filter(node -> objection.isEmpty()).ifPresent(node -> queue.add(node, request, peers.now()));
         if (mover.leads(ring)) {
             Optional<String> obstacle = objection.or(() -> obstacle(ring.value()));

@@ -104,7 +104,7 @@ final class RingOperator implements Topology {
         KeyspaceQuorum widest = widest(ring());
         agreement.take(
                 latest -> {
-                    RingValue ring = located(latest);
+                    RingValue ring = located(latest, changes);
                     versionsCheck.accept(ring);
                     if (!despiteRefusals) {
                         checkRefusals(ring, changes, widest);
@@ -217,7 +217,7 @@ final class RingOperator implements Topology {
         List<RingChange> remaining = RepeatedJoins.remaining(ring().value(), changes);
         try {
             if (!remaining.isEmpty()) {
-                Target.strictlyAfter(located(ring().value()), remaining);
+                Target.strictlyAfter(located(ring().value(), remaining), remaining);
             }
             return Optional.empty();
         } catch (IllegalArgumentException e) {
@@ -229,14 +229,17 @@ final class RingOperator implements Topology {
         return formation.ring().orElseThrow(formation::noRing);
     }
 
-    /** The ring may still have a member's former address, which a joining node may have taken. */
-    private RingValue located(RingValue ring) {
+    /** The ring may still have a member's former address, which a joining node may have taken. A present one is refused. */
+    private RingValue located(RingValue ring, List<RingChange> changes) {
+        formation.whereabouts().takenAddress(ring.last(), changes).ifPresent(why -> {
+            throw new IllegalArgumentException(why);
+        });
         return formation.whereabouts().located(ring);
     }
 
     private RingPlan planOf(List<RingChange> changes) {
         EvenRing ring = ring();
-        return Plans.of(located(ring.value()), changes, widest(ring), mover.storedBytes(ring));
+        return Plans.of(located(ring.value(), changes), changes, widest(ring), mover.storedBytes(ring));
     }
 
     /** The keyspace with the most copies. */

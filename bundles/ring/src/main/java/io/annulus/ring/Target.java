@@ -170,10 +170,6 @@ record Target(Layout layout, List<RingChange> changes) {
                 return Optional.of(joining.node() + " is already a member of the ring.");
             }
             for (RingMember member : members.values()) {
-                if (member.endpoint().equals(joining.endpoint())) {
-                    return Optional.of(joining.node() + " cannot join at " + joining.endpoint()
-                            + ", which is the address of " + member.node() + ". Give it its own address.");
-                }
                 if (member.storeId() == joining.storeId()) {
                     return Optional.of(joining.node() + " is running on the data directory of " + member.node()
                             + ". Start it on an empty data directory.");

@@ -6,11 +6,15 @@ import io.annulus.api.cluster.MemberStatus;
 import io.annulus.api.cluster.MemberView;
 import io.annulus.api.cluster.Membership;
 import io.annulus.api.cluster.NodeId;
+import io.annulus.api.ring.RingChange;
 import io.annulus.api.ring.RingMember;
 import io.annulus.ring.vote.Electorate;
 import io.annulus.spi.ring.RingFollower;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Finds members of a ring through gossip: a node is its name and data directory, and its address may have changed. On the event loop. */
@@ -67,6 +71,32 @@ record Whereabouts(Membership membership) {
         return ring.move().isPresent() || !ring.waiting().isEmpty()
                 ? ring
                 : RingSteps.withAddresses(ring, current(ring.layout()));
+    }
+
+    /**
+     * Why a node that some changes bring in cannot have its address. Gossip decides that, because a ring with a job keeps former addresses. A
+     * member that takes its own place may have any address, like one that restarts.
+     */
+    Optional<String> takenAddress(Layout layout, List<RingChange> changes) {
+        Map<NodeId, Endpoint> taken = new TreeMap<>();
+        layout.members()
+                .forEach(member -> taken.put(member.node(), locate(member).endpoint()));
+        for (RingChange change : changes) {
+            Set<NodeId> departing =
+                    change instanceof RingChange.Leave leave ? Set.of(leave.node()) : Move.deadOf(List.of(change));
+            departing.forEach(taken::remove);
+            for (RingMember newcomer : Move.newcomersOf(List.of(change)).toList()) {
+                Optional<NodeId> holder = taken.keySet().stream()
+                        .filter(node -> taken.get(node).equals(newcomer.endpoint()))
+                        .findFirst();
+                if (holder.isPresent() && !taken.containsKey(newcomer.node()) && !departing.contains(newcomer.node())) {
+                    return Optional.of(newcomer.node() + " cannot join at " + newcomer.endpoint()
+                            + ", which is the address of " + holder.get() + ". Give it its own address.");
+                }
+                taken.put(newcomer.node(), newcomer.endpoint());
+            }
+        }
+        return Optional.empty();
     }
 
     private Optional<Member> heard(RingMember member) {

@@ -2,9 +2,11 @@ package io.annulus.itests.scenario.ring;
 
 import static io.annulus.itests.scenario.UnitRing.unitRing;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.api.WriteOptions;
 import io.annulus.api.cluster.Endpoint;
+import io.annulus.api.ring.RingChange;
 import io.annulus.api.ring.RingMember;
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.rig.sim.SimulatedRing;
@@ -14,6 +16,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node is its name and its data directory; its address may change at any restart. */
@@ -121,6 +124,77 @@ class NewAddressesTest {
         assertEquals(
                 List.of(moved, former),
                 nodes.ring(1).members().stream().map(RingMember::endpoint).toList());
+    }
+
+    /** The ring keeps its addresses during a job, and the job may wait for the replacement. */
+    @ParameterizedTest
+    @CsvSource({"4, true", "4, false", "2, true", "2, false"})
+    void aNodeIsReplacedAtAnAddressThatAnotherHasLeftDuringAJob(int mover, boolean keepsName) {
+        SimulatedRing nodes = unitRing(1, 3).start();
+        nodes.put(1, "key", "value", ALL);
+        nodes.addSpares(2);
+        nodes.awaitSteady();
+        long job = nodes.commitUnforced(nodes.joining(4)).id();
+        nodes.await(nodes.topology(1).pause(job, true));
+        int successor = keepsName ? 3 : 5;
+        nodes.stop(mover, 3, 5);
+        move(nodes, mover, 11);
+        nodes.node(successor).wipe();
+        move(nodes, successor, mover);
+
+        nodes.commit(new RingChange.Replace(nodes.id(3), nodes.member(successor)));
+        nodes.until(() -> nodes.ring(1).members().contains(nodes.member(successor))
+                && nodes.ring(1).movement().filter(next -> next.id() == job).isPresent());
+        nodes.await(nodes.topology(1).pause(job, false));
+
+        awaitMembers(nodes, 1, 2, 4, successor);
+        assertEquals("value", nodes.get(successor, "key"));
+    }
+
+    /** Without a majority, the ring cannot learn the new addresses first. */
+    @Test
+    void aRingIsRecoveredAfterItsNodesHaveExchangedAddresses() {
+        SimulatedRing nodes = unitRing(1, 3).start();
+        nodes.put(1, "key", "value", ALL);
+        nodes.stop(1, 2, 3);
+        nodes.node(2).wipe();
+        nodes.node(3).wipe();
+        nodes.all().forEach(i -> move(nodes, i, i % 3 + 1));
+
+        nodes.recover(1);
+
+        awaitMembers(nodes, 1, 2, 3);
+        assertEquals("value", nodes.get(3, "key"));
+    }
+
+    @Test
+    void noNodeJoinsAtTheAddressOfAMemberThatIsDown() {
+        SimulatedRing nodes = unitRing(1, 3).start();
+        nodes.add();
+        nodes.stop(3, 4);
+        move(nodes, 4, 3);
+
+        String refusal = nodes.refusal(nodes.topology(1).add(nodes.joining(4)));
+
+        assertTrue(refusal.contains("which is the address of " + nodes.id(3)), refusal);
+        nodes.commit(new RingChange.Replace(nodes.id(3), nodes.member(4)));
+        awaitMembers(nodes, 1, 2, 4);
+    }
+
+    private static void move(SimulatedRing nodes, int i, int address) {
+        nodes.node(i)
+                .moveTo(
+                        SimulatedWorld.endpoint(address),
+                        nodes.node(i).settings().seeds());
+        nodes.node(i).restart();
+        nodes.seconds(5);
+    }
+
+    private static void awaitMembers(SimulatedRing nodes, int... numbers) {
+        List<RingMember> members =
+                IntStream.of(numbers).sorted().mapToObj(nodes::member).toList();
+        nodes.until(() ->
+                nodes.ring(1).movement().isEmpty() && nodes.ring(1).members().equals(members));
     }
 
     @Test
