@@ -8,6 +8,7 @@ import io.annulus.api.WriteResult;
 import io.annulus.api.version.Floor;
 import io.annulus.api.version.Versioning;
 import io.annulus.versioning.RecordVersioning;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -54,7 +55,8 @@ final class BoundedClients implements Workload {
         WriteOptions options = WriteOptions.overwriting().withSloppy(false).withTimeoutMillis(Call.TIMEOUT_MILLIS);
         // A purged tombstone has no context by which a read could show that it has seen the delete.
         boolean deletes = !stage.plan.has(Ingredient.PURGE) && stage.oneIn(8);
-        call.send(keyspace -> deletes ? keyspace.delete(key, options) : keyspace.put(key, key, options), result -> {
+        byte[] value = ByteBuffer.allocate(Long.BYTES).putLong(call.start()).array();
+        call.send(keyspace -> deletes ? keyspace.delete(key, options) : keyspace.put(key, value, options), result -> {
             stage.note(call + " acknowledged the bounded write " + result.dot() + ": "
                     + result.receipt().summary());
             if (call.isCurrent()) {
@@ -90,14 +92,22 @@ final class BoundedClients implements Workload {
                 });
     }
 
-    /** Retirement drops old origins from a context, so only the writes after the last one that it covers count as missed. */
+    /**
+     * Retirement drops old origins from a context, so only the writes after the last one that it covers count as missed. It may cover only a
+     * write that was never acknowledged, so each value also says when its write began.
+     */
     private int lastSeen(List<Acknowledged> writes, ReadResult read) {
         byte[] context = read.context().toBytes();
+        long latestStart = read.values().stream()
+                .mapToLong(value -> ByteBuffer.wrap(value).getLong())
+                .max()
+                .orElse(0);
         return IntStream.iterate(writes.size() - 1, i -> i >= 0, i -> i - 1)
-                .filter(i -> versioning.covers(
-                        Optional.empty(),
-                        context,
-                        new Floor(0, List.of(writes.get(i).result().dot()))))
+                .filter(i -> writes.get(i).end() < latestStart
+                        || versioning.covers(
+                                Optional.empty(),
+                                context,
+                                new Floor(0, List.of(writes.get(i).result().dot()))))
                 .findFirst()
                 .orElse(-1);
     }
