@@ -106,6 +106,32 @@ class PurgeTimesTest extends PurgeFixture {
     }
 
     @Test
+    void confirmationsBeyondTheLimitFailAtOnce() {
+        peers.silent.add(3);
+        List<Boolean> results = node.results(
+                receiver -> IntStream.rangeClosed(0, 65_536).forEach(i -> node.path.purged.confirm(receiver)));
+        assertEquals(NO, results);
+
+        node.run(2_000);
+
+        assertEquals(65_536, Collections.frequency(results, true));
+    }
+
+    @Test
+    void confirmationIsRepeatedIfADoubtAboutARegionArisesMeanwhile() {
+        peers.silent.add(3);
+        List<Boolean> results = node.results(node.path.purged::confirm);
+        peersPurged(new PurgedTime("ks", 7));
+        node.ring(ring -> ring.next().agreeing(AgreedValues.NONE.with("foreign/ks/east", "2")));
+        assertEquals(0, node.path.purged.latestMillis());
+
+        node.run(3_000);
+
+        assertEquals(YES, results);
+        assertEquals(7, node.path.purged.latestMillis());
+    }
+
+    @Test
     void halfOfTheMembersConfirmTimesButNoHorizon() {
         node.believe(MemberStatus.DOWN, 1, 2, 3);
         assertEquals(NO, node.results(node.path.purged::confirm));

@@ -61,6 +61,9 @@ public final class PurgedTimes implements PastPurges.Times {
     /** During a topology change each node compares with so many others, so that the times outlast the members that stored them. */
     private static final int MOST_NEIGHBOURS = 16;
 
+    /** Further confirmations fail at once, as when the disk hangs. */
+    private static final int MOST_WAITING = 65_536;
+
     private final NodeContext node;
     private final SystemStore system;
     private final Retention retention;
@@ -202,6 +205,10 @@ public final class PurgedTimes implements PastPurges.Times {
                         && node.ring().members().equals(askedMembers)
                         && began - confirmedNanos.getAsLong() < freshNanos) {
             receiver.accept(true);
+            return;
+        }
+        if (waiting.size() == MOST_WAITING) {
+            receiver.accept(false);
             return;
         }
         waiting.add(receiver);
