@@ -95,15 +95,13 @@ public final class CatchUps {
         long askedNanos = peers.now();
         isAsking = true;
         channel.ask(question, reply -> {
-            obstacle = reply instanceof Lag known
-                    ? "it is " + known.millis() + " ms behind, in its backlog or in hints"
-                    : reply.why();
             if (reply instanceof Lag lag && !reached(askedNanos, lag).isEmpty()) {
                 roll.call(() -> {
                     isAsking = false;
                     complete(askedNanos, lag);
                 });
             } else {
+                obstacle = reply instanceof Lag known ? describe(known) : reply.why();
                 isAsking = false;
             }
         });
@@ -122,10 +120,15 @@ public final class CatchUps {
             obstacle = missing.orElse(channel.problem());
             return;
         }
+        obstacle = describe(lag);
         for (Waiter waiter : reached(askedNanos, lag)) {
             waiting.remove(waiter).cancel();
             waiter.completion().onResult(true);
         }
+    }
+
+    private static String describe(Lag lag) {
+        return "it is " + lag.millis() + " ms behind, in its backlog or in hints";
     }
 
     private List<Waiter> reached(long askedNanos, Lag lag) {
