@@ -75,7 +75,7 @@ class RegionWireTest {
         Request.Hello hello = (Request.Hello) request("hello");
         assertEquals(List.of("send", "both"), List.of(hello.directionOf("agreed"), hello.directionOf("carts")));
         assertEquals(
-                new Request.Proposed("carts", 1700000010504L, "mode causal"),
+                new Request.Proposed("carts", 1700000010504L, "mode causal", 0),
                 hello.keyspaces().get(1));
         Welcome welcome = (Welcome) reply("hello");
         Map<String, KeyspacePast> pasts =

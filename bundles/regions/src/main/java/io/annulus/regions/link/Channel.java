@@ -203,11 +203,6 @@ public final class Channel {
                 .isPresent();
     }
 
-    /** By how much the clocks of the regions differ at least, in either direction; negative if they may agree. */
-    public long clockOffsetMillis() {
-        return clockOffsetMillis;
-    }
-
     public long sentBytes() {
         return sentBytes;
     }

@@ -84,26 +84,30 @@ public final class ForeignMarks {
 
     /** The present and former senders of a keyspace, apart from one. */
     public static List<String> otherSources(AgreedValues agreed, String region, String keyspace) {
+        return sources(agreed, keyspace).stream()
+                .filter(other -> !other.equals(region))
+                .toList();
+    }
+
+    static List<String> sources(AgreedValues agreed, String keyspace) {
         return Stream.of(
                         new Links(agreed).senders(keyspace),
                         Separations.regions(agreed, keyspace),
                         agreed.under(Separations.foreignPrefix(keyspace)).keySet())
                 .flatMap(Collection::stream)
-                .filter(other -> !other.equals(region))
                 .distinct()
                 .toList();
     }
 
     /** What this region tells another about its values. */
-    public static Provenance provenance(AgreedValues agreed, Links links, String listener, String keyspace) {
+    public static Provenance provenance(
+            AgreedValues agreed, Links links, String listener, String keyspace, long historyId) {
         List<String> followed = links.senders(keyspace).stream()
                 .filter(region -> !region.equals(listener)
                         && Separations.purgedMillis(agreed, region, keyspace).isEmpty())
                 .filter(region -> of(agreed, region, keyspace).isEmpty())
                 .toList();
-        return followed.isEmpty()
-                ? Provenance.NONE
-                : new Provenance(followed, LinkChanges.emptiedMillis(agreed, keyspace));
+        return followed.isEmpty() ? Provenance.NONE : new Provenance(followed, historyId);
     }
 
     /** Whether the present data has shared a purge with a former sender. Its separation then says which ones it has missed. */

@@ -11,9 +11,11 @@ import io.annulus.spi.ring.AgreedValues;
 import io.annulus.spi.ring.Generation;
 import io.annulus.support.region.NextHome;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 
 /**
  * How an operator's commands change the agreed values. Each method throws {@link IllegalArgumentException} where that makes no sense. Pure.
@@ -59,7 +61,7 @@ public final class LinkChanges {
     }
 
     /** The same, even if a backup was restored afterwards. */
-    public static long emptiedMillis(AgreedValues agreed, String keyspace) {
+    static long emptiedMillis(AgreedValues agreed, String keyspace) {
         return Math.max(Generation.of(agreed, keyspace).millis(), number(agreed, EMPTY + keyspace));
     }
 
@@ -186,6 +188,14 @@ public final class LinkChanges {
         return number(agreed, RECHECKED + region + "/" + keyspace);
     }
 
+    /** The {@link #recheckedMillis} of all regions, as one text. */
+    static String rechecks(AgreedValues agreed, String keyspace) {
+        return agreed.under(RECHECKED).entrySet().stream()
+                .filter(check -> check.getKey().endsWith("/" + keyspace))
+                .map(Map.Entry::getValue)
+                .collect(Collectors.joining(" "));
+    }
+
     /** Starts a full sync in which a region checks all records against its time of purge. */
     public static AgreedValues rechecked(AgreedValues agreed, String region, String keyspace, long millis) {
         return synced(agreed, region).with(RECHECKED + region + "/" + keyspace, Long.toString(millis));
@@ -232,7 +242,9 @@ public final class LinkChanges {
         for (String keyspace : link.settings().keyspaces()) {
             String name = link.region() + "/" + keyspace;
             if (!kept.contains(keyspace)) {
-                agreed = agreed.without(OLD_DATA + name).without(RECHECKED + name);
+                agreed = agreed.without(OLD_DATA + name)
+                        .without(RECHECKED + name)
+                        .without(SenderHistories.nameOf(link.region(), keyspace));
                 agreed = featureLevel < FeatureLevel.THIRD
                         ? agreed.with(DETACHED + name, Long.toString(nowMillis))
                         : agreed;

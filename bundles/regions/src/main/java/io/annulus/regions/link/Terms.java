@@ -20,7 +20,11 @@ public record Terms(LocalRing local, RegionHost host) {
         for (String name : link.settings().keyspaces()) {
             long emptyMillis = LinkChanges.emptyMillis(local.agreed(), name);
             host.keyspace(name)
-                    .ifPresent(found -> keyspaces.add(new Request.Proposed(name, emptyMillis, describe(found))));
+                    .ifPresent(found -> keyspaces.add(new Request.Proposed(
+                            name,
+                            emptyMillis,
+                            describe(found),
+                            SenderHistories.id(local.agreed(), link, found.settings()))));
         }
         Map<String, String> directions = new TreeMap<>();
         link.settings().keyspaceDirections().forEach((name, direction) -> directions.put(name, direction.text()));

@@ -152,13 +152,17 @@ public final class RegionMessages {
                 0, kind, ticket, subject, note, LongStream.of(numbers).boxed().toList(), items);
     }
 
+    /** The subject has the ids of the keyspaces' histories in their order, unless all are 0. Earlier releases ignore it. */
     private static RegionRequest wire(Request.Hello hello) {
         StringBuilder note = new StringBuilder(hello.direction());
         hello.keyspaceDirections().forEach((name, direction) -> note.append(" " + name + "=" + direction));
         List<Item> items = map(
                 hello.keyspaces(),
                 each -> new Item(Utf8.bytes(each.name()), each.emptyMillis(), Utf8.bytes(each.terms())));
-        return wire(Kind.HELLO, 0, "", note.toString(), items);
+        String ids = hello.keyspaces().stream().allMatch(each -> each.historyId() == 0)
+                ? ""
+                : String.join(" ", map(hello.keyspaces(), each -> Long.toHexString(each.historyId())));
+        return wire(Kind.HELLO, 0, ids, note.toString(), items);
     }
 
     private static Request hello(RegionRequest wire) {
@@ -168,9 +172,14 @@ public final class RegionMessages {
                 .map(word -> word.split("=", 2))
                 .filter(pair -> pair.length == 2)
                 .forEach(pair -> directions.putIfAbsent(pair[0], pair[1]));
-        List<Request.Proposed> keyspaces = map(
-                wire.items(),
-                item -> new Request.Proposed(Utf8.text(item.key()), item.hash(), Utf8.text(item.record())));
+        Iterator<Long> ids = Stream.of(wire.subject().split(" "))
+                .map(word -> word.matches("[0-9a-f]{1,16}") ? Long.parseUnsignedLong(word, 16) : 0)
+                .iterator();
+        List<Request.Proposed> keyspaces = new ArrayList<>();
+        for (Item item : wire.items()) {
+            keyspaces.add(
+                    new Request.Proposed(Utf8.text(item.key()), item.hash(), Utf8.text(item.record()), orZero(ids)));
+        }
         return new Request.Hello(words[0], directions, keyspaces);
     }
 
@@ -274,7 +283,7 @@ public final class RegionMessages {
             if (!provenance.equals(Provenance.NONE)) {
                 items.add(new Item(
                         Utf8.bytes(name + PROVENANCE),
-                        provenance.emptiedMillis(),
+                        provenance.historyId(),
                         Utf8.bytes(String.join("\n", provenance.followed()))));
             }
         }

@@ -18,8 +18,9 @@ public sealed interface Request {
      *
      * @param emptyMillis when it was last known to be empty, or 0
      * @param terms its mode and merge function, which must be the same in both regions
+     * @param historyId see {@code SenderHistories.id}
      */
-    record Proposed(String name, long emptyMillis, String terms) {}
+    record Proposed(String name, long emptyMillis, String terms, long historyId) {}
 
     /**
      * The tombstones of a round of purge.

@@ -182,7 +182,7 @@ public final class RegionNode {
             return new Shipper(local, host, outlet, ledger, syncs, unlogged, new CoOwners(local, host, members));
         };
         MissedPurges missed = new MissedPurges(local, host, system, channel, surveys);
-        ForeignValues foreign = new ForeignValues(local, host, channel, this::channel, surveys, missed::knowsOfNone);
+        ForeignValues foreign = new ForeignValues(local, channel, this::channel, surveys, missed::knowsOfNone);
         return new ActiveLink(
                 local, host, outlet, new ActiveLink.PurgeChecks(missed, foreign), roll, shippers, this::passOn);
     }

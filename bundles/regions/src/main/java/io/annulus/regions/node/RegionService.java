@@ -13,6 +13,7 @@ import io.annulus.regions.LinkNetwork;
 import io.annulus.regions.link.ForeignMarks;
 import io.annulus.regions.link.Homes;
 import io.annulus.regions.link.LinkChanges;
+import io.annulus.regions.link.SenderHistories;
 import io.annulus.regions.local.LocalRing;
 import io.annulus.regions.local.Surveys;
 import io.annulus.regions.send.Outlet;
@@ -239,7 +240,8 @@ final class RegionService implements Regions {
                     ring -> ForeignMarks.following(
                             ring,
                             addition,
-                            LinkChanges.added(ring, addition, id, local.wallMillis()),
+                            SenderHistories.following(
+                                    ring, addition, LinkChanges.added(ring, addition, id, local.wallMillis())),
                             local.wallMillis(),
                             this::isInStep),
                     done);

@@ -4,12 +4,12 @@ import io.annulus.api.admin.FeatureLevel;
 import io.annulus.regions.link.Channel;
 import io.annulus.regions.link.ForeignMarks;
 import io.annulus.regions.link.LinkChanges;
+import io.annulus.regions.link.SenderHistories;
 import io.annulus.regions.local.LocalRing;
 import io.annulus.regions.local.Surveys;
 import io.annulus.regions.message.KeyspacePast;
 import io.annulus.regions.message.Reply.Lag;
 import io.annulus.spi.region.Links;
-import io.annulus.spi.region.RegionHost;
 import io.annulus.spi.ring.AgreedValues;
 import io.annulus.support.loop.Steps;
 import java.util.List;
@@ -32,7 +32,6 @@ public final class ForeignValues {
     private static final long STEP_MILLIS = 1_000;
 
     private final LocalRing local;
-    private final RegionHost host;
     private final Channel channel;
     private final Function<String, Optional<Channel>> channels;
     private final Surveys surveys;
@@ -47,13 +46,11 @@ public final class ForeignValues {
     /** @param channels those of all links, by region */
     public ForeignValues(
             LocalRing local,
-            RegionHost host,
             Channel channel,
             Function<String, Optional<Channel>> channels,
             Surveys surveys,
             Predicate<String> hasTheirTime) {
         this.local = local;
-        this.host = host;
         this.channel = channel;
         this.channels = channels;
         this.surveys = surveys;
@@ -158,14 +155,15 @@ public final class ForeignValues {
                         .isPresent());
     }
 
-    /** The other region must have been empty before this one. The margin covers clocks that differ now, or that differed then. */
     private boolean vouches(Channel other, String name, long theirMillis) {
-        long marginMillis = host.keepMillis() + Math.max(0, other.clockOffsetMillis());
-        long latestMillis = Math.max(0, LinkChanges.emptiedMillis(local.agreed(), name) - marginMillis);
         return other.pastOf(name)
                 .filter(past -> past.purgedMillis() >= theirMillis
                         && past.provenance().followed().contains(region())
-                        && past.provenance().emptiedMillis() <= latestMillis)
+                        && SenderHistories.isUnbroken(
+                                local.agreed(),
+                                other.link().region(),
+                                name,
+                                past.provenance().historyId()))
                 .isPresent();
     }
 
@@ -175,7 +173,7 @@ public final class ForeignValues {
         }
         return channel.link().sends(name)
                 ? "; a full sync checks that, see kv:regions"
-                : "; if that lasts after all regions are linked and have caught up, detach the links here, truncate the keyspace and add them again,"
+                : "; if that lasts after all regions are linked and have caught up, finish any upgrade, detach the links here, truncate the keyspace and add them again,"
                         + " the one to " + region()
                         + " first and the others a minute after its full sync, or keep the keys with kv:region add "
                         + region() + " --accept-old-data";

@@ -5,6 +5,7 @@ import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.Entry;
 import io.annulus.regions.link.Channel;
 import io.annulus.regions.link.Homes;
+import io.annulus.regions.link.SenderHistories;
 import io.annulus.regions.local.LocalRing;
 import io.annulus.regions.message.KeyspacePast;
 import io.annulus.regions.message.Reply;
@@ -56,6 +57,9 @@ public final class Admission {
                 keyspace.settings().linearizable() ? objectionOfCopy(region, name, entries) : Optional.empty();
         if (objection.isPresent()) {
             refused.accept(objection.get());
+        } else if (SenderHistories.isAwaited(local.agreed(), region, name)) {
+            refused.accept("its ring is recording the new sender of keyspace '" + name
+                    + "'; if that lasts, run kv:doctor there");
         } else {
             keyspace.confirmPurged(isKnown -> {
                 if (isKnown) {

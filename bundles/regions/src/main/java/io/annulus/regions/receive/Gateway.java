@@ -6,6 +6,7 @@ import io.annulus.regions.LinkNetwork;
 import io.annulus.regions.link.ForeignMarks;
 import io.annulus.regions.link.Homes;
 import io.annulus.regions.link.RegionClocks;
+import io.annulus.regions.link.SenderHistories;
 import io.annulus.regions.link.Terms;
 import io.annulus.regions.local.Holdings;
 import io.annulus.regions.local.LocalRing;
@@ -52,6 +53,9 @@ public final class Gateway implements LinkNetwork.Server {
     private final Roll roll;
     private final PurgeGuest purge;
     private final AtomicReference<Links> parsed = new AtomicReference<>(Links.NONE);
+
+    /** The regions whose histories the ring is being asked to record. */
+    private final Set<String> recording = new HashSet<>();
 
     public Gateway(
             Terms terms,
@@ -165,8 +169,11 @@ public final class Gateway implements LinkNetwork.Server {
                         .or(() -> active.apply(region)
                                 .flatMap(running -> running.missed().strayCopy(name)))
                         .ifPresentOrElse(why -> refusals.put(name, why), () -> keyspaces.add(name));
-                pasts.put(name, shared(name).map(this::pastOf).orElse(KeyspacePast.UNKNOWN));
+                pasts.put(
+                        name,
+                        shared(name).map(keyspace -> pastOf(link, keyspace)).orElse(KeyspacePast.UNKNOWN));
             }
+            recordHistories(hello);
             greeted = Optional.of(link.settings());
             linkId = link.id();
             long ticket = local.now() + ticketBase;
@@ -174,9 +181,23 @@ public final class Gateway implements LinkNetwork.Server {
             return new Reply.Welcome(ticket, millis, roll.idOf(link), pasts, refusals, local.featureLevel(), false);
         }
 
-        private KeyspacePast pastOf(LinkedKeyspace keyspace) {
+        /** If the vote fails, the next greeting starts another. */
+        private void recordHistories(Request.Hello hello) {
+            List<Request.Proposed> accepted = hello.keyspaces().stream()
+                    .filter(offered -> keyspaces.contains(offered.name()))
+                    .toList();
+            if (SenderHistories.greeted(local.agreed(), region, accepted).isPresent() && recording.add(region)) {
+                local.vote(
+                        ring -> SenderHistories.greeted(ring.agreed(), region, accepted)
+                                .orElseThrow(
+                                        () -> new IllegalStateException("Another gateway has recorded the greeting.")),
+                        () -> recording.remove(region));
+            }
+        }
+
+        private KeyspacePast pastOf(Link link, LinkedKeyspace keyspace) {
             boolean isSure = active.apply(region)
-                    .filter(link -> link.isInStep(keyspace.settings().name()))
+                    .filter(running -> running.isInStep(keyspace.settings().name()))
                     .isPresent();
             return new KeyspacePast(
                     keyspace.announcedPurgeMillis(),
@@ -184,7 +205,11 @@ public final class Gateway implements LinkNetwork.Server {
                     isSure ? Separations.sharedMillis(local.agreed(), region, keyspace) : -1,
                     keyspace.purgedMillis(),
                     ForeignMarks.provenance(
-                            local.agreed(), links(), region, keyspace.settings().name()));
+                            local.agreed(),
+                            links(),
+                            region,
+                            keyspace.settings().name(),
+                            SenderHistories.id(local.agreed(), link, keyspace.settings())));
         }
 
         private void dispatch(Link link, Request request, Consumer<Reply> reply, Runnable refuse) {

@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Test;
 
 /** What the recorded messages of {@code RegionWireTest} do not show. */
 class RegionMessagesTest {
-    private final RegionRequest hello =
-            RegionMessages.encode(new Request.Hello("both", Map.of(), List.of(new Request.Proposed("carts", 0, ""))));
+    private final RegionRequest hello = RegionMessages.encode(
+            new Request.Hello("both", Map.of(), List.of(new Request.Proposed("carts", 0, "", 0))));
 
     @Test
     void theNumbersOfAWelcomeHaveAFixedOrderAndMoreMayFollow() {
@@ -24,6 +24,15 @@ class RegionMessagesTest {
                 1, 2, 3, Map.of("carts", new KeyspacePast(4, 5, 6, 7, Provenance.NONE)), Map.of(), 8, false);
         assertEquals(welcome, RegionMessages.decode(hello, RegionReply.done(numbers)));
         assertEquals(RegionReply.done(numbers.subList(0, 8)), RegionMessages.encode(hello, welcome));
+    }
+
+    @Test
+    void theIdsOfHistoriesTravelInTheSubjectOfAGreeting() {
+        Request greeting = new Request.Hello(
+                "send", Map.of(), List.of(new Request.Proposed("a", 1, "", 0), new Request.Proposed("b", 2, "", -3)));
+        RegionRequest wire = RegionMessages.encode(greeting);
+        assertEquals("0 fffffffffffffffd", wire.subject());
+        assertEquals(greeting, RegionMessages.decode(wire));
     }
 
     @Test

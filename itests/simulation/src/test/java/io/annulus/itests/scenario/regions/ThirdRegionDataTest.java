@@ -75,8 +75,8 @@ class ThirdRegionDataTest {
     @Test
     void norCanItIfTheReceiversClocksWereAheadWhenItWasEmpty() {
         purgeWithoutWest();
-        north.all().forEach(i -> north.node(i).skewWall(Duration.ofSeconds(15)));
-        rings.seconds(8);
+        north.all().forEach(i -> north.node(i).skewWall(Duration.ofHours(1)));
+        rings.seconds(60);
         rings.link(west, north, Direction.SEND);
         north.all().forEach(i -> north.node(i).skewWall(Duration.ZERO));
         fillWestAgain(Direction.SEND);
@@ -84,6 +84,59 @@ class ThirdRegionDataTest {
         rings.link(east, north, Direction.SEND);
 
         assertDoubt();
+    }
+
+    @Test
+    void norCanANewRingUnderTheSendersName() {
+        purgeWithoutWest();
+        rings.link(west, north, Direction.SEND);
+        north.catchUp(west);
+        west.node(1).crash();
+        west.node(1).wipe();
+        west.node(1).restart();
+        rings.seconds(10);
+        west.put("own", "milk");
+        rings.link(east, west);
+        west.add(west.linkTo(north).with(Direction.SEND));
+        west.catchUp(east);
+
+        rings.link(east, north, Direction.SEND);
+
+        assertDoubt();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void norCanASenderThatWasRestored(boolean isDeclared) {
+        east.purge("gone");
+        west.add(west.linkTo(north).with(Direction.SEND));
+        west.backUp();
+        east.put("gone", "tea");
+        west.catchUp(east);
+        purgeWithoutWest();
+        north.add(north.linkTo(west).with(Direction.RECEIVE));
+        north.catchUp(west);
+        west.restore(isDeclared);
+        east.add(east.linkTo(west));
+        west.catchUp(east);
+
+        rings.link(east, north, Direction.SEND);
+
+        assertDoubt();
+    }
+
+    @Test
+    void aSenderThatIsNewerThanTheReceiverCanVouch() {
+        east.purge("gone");
+        SimulatedRegion south = rings.region("south", carts(1));
+        rings.link(south, north, Direction.SEND);
+        rings.link(east, south);
+
+        rings.link(east, north, Direction.SEND);
+
+        north.catchUp(east);
+        north.catchUp(south);
+        assertEquals(List.of(Set.of(), Set.of("tea")), List.of(north.get("gone"), north.get("kept")));
     }
 
     @ParameterizedTest

@@ -1,0 +1,103 @@
+package io.annulus.regions.link;
+
+import io.annulus.api.KeyspaceSettings;
+import io.annulus.api.admin.FeatureLevel;
+import io.annulus.api.ring.Ring;
+import io.annulus.api.ring.Token;
+import io.annulus.regions.message.Request;
+import io.annulus.regions.message.Utf8;
+import io.annulus.spi.region.Links;
+import io.annulus.spi.region.Links.Link;
+import io.annulus.spi.ring.AgreedValues;
+import io.annulus.spi.ring.Generation;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Tells whether a sender may have lost old values, without a tombstone, since it began to fill this region. It cannot vouch for those. Pure.
+ *
+ * <p>Agreed value {@code sender-history/KEYSPACE/REGION}: the word {@code awaited} until the sender's first greeting, and then its {@link #id} for as
+ * long as that stays the same.
+ */
+public final class SenderHistories {
+    private static final String PREFIX = "sender-history/";
+    private static final String AWAITED = "awaited";
+
+    /** Leaves room for the other agreed values. Further senders cannot vouch. */
+    private static final int MOST_KEPT = 1_024;
+
+    private SenderHistories() {}
+
+    /**
+     * Changes when the keyspace is truncated, when it is found to have missed a purge, and when the link is added anew, as by another ring of the
+     * same name. It is 0 unless the link only sends.
+     */
+    public static long id(AgreedValues agreed, Link link, KeyspaceSettings keyspace) {
+        String name = keyspace.name();
+        if (link.receives(name) || keyspace.linearizable()) {
+            return 0;
+        }
+        String history =
+                link.id() + " " + Generation.of(agreed, name).epoch() + " " + LinkChanges.rechecks(agreed, name);
+        return Token.of(Utf8.bytes(history)).high() | 1;
+    }
+
+    /**
+     * Completes the addition of a link. If it only receives a keyspace, and no value here has come from that region, its id is awaited.
+     *
+     * @param ring before the addition
+     */
+    public static AgreedValues following(Ring ring, LinkChanges.Addition addition, AgreedValues added) {
+        Link link = LinkChanges.find(added, addition.link().region());
+        AgreedValues agreed = added;
+        for (String keyspace : link.received()) {
+            if (ring.featureLevel() >= FeatureLevel.FOURTH
+                    && !link.sends(keyspace)
+                    && !addition.linearizable().contains(keyspace)
+                    && holdsNothingOfSender(ring.agreed(), addition, keyspace)
+                    && agreed.under(PREFIX).size() < MOST_KEPT) {
+                agreed = agreed.with(nameOf(link.region(), keyspace), AWAITED);
+            }
+        }
+        return agreed;
+    }
+
+    /** No record of that sender may be stored meanwhile. */
+    public static boolean isAwaited(AgreedValues agreed, String region, String keyspace) {
+        return agreed.get(nameOf(region, keyspace)).equals(Optional.of(AWAITED));
+    }
+
+    /** Records the ids of a greeting that are awaited, and forgets those that have changed. Empty if there are none of either. */
+    public static Optional<AgreedValues> greeted(AgreedValues before, String region, List<Request.Proposed> keyspaces) {
+        AgreedValues agreed = before;
+        for (Request.Proposed keyspace : keyspaces) {
+            String name = nameOf(region, keyspace.name());
+            if (isAwaited(before, region, keyspace.name()) && keyspace.historyId() != 0) {
+                agreed = agreed.with(name, Long.toString(keyspace.historyId()));
+            } else if (before.get(name).isPresent()
+                    && !isUnbroken(before, region, keyspace.name(), keyspace.historyId())) {
+                agreed = agreed.without(name);
+            }
+        }
+        return Optional.of(agreed).filter(after -> !after.equals(before));
+    }
+
+    /** Whether a sender has had this id since before its first value arrived. */
+    public static boolean isUnbroken(AgreedValues agreed, String region, String keyspace, long id) {
+        return agreed.get(nameOf(region, keyspace)).equals(Optional.of(Long.toString(id)));
+    }
+
+    static String nameOf(String region, String keyspace) {
+        return PREFIX + keyspace + "/" + region;
+    }
+
+    /** The senders of restored data, and of data from before the first link, are unknown. */
+    private static boolean holdsNothingOfSender(AgreedValues agreed, LinkChanges.Addition addition, String keyspace) {
+        String region = addition.link().region();
+        if (new Links(agreed).senders(keyspace).isEmpty()) {
+            return addition.empty().contains(keyspace);
+        }
+        return LinkChanges.emptyMillis(agreed, keyspace) > LinkChanges.detachedMillis(agreed, region, keyspace)
+                && !ForeignMarks.sources(agreed, keyspace).contains(region);
+    }
+}
