@@ -100,6 +100,8 @@ final class BoundedClients implements Workload {
         byte[] context = read.context().toBytes();
         long latestStart = read.values().stream()
                 .mapToLong(value -> ByteBuffer.wrap(value).getLong())
+                .filter(start -> stage.met.contains(Ingredient.RETIREMENT)
+                        && writes.stream().noneMatch(write -> write.call().start() == start))
                 .max()
                 .orElse(0);
         return IntStream.iterate(writes.size() - 1, i -> i >= 0, i -> i - 1)

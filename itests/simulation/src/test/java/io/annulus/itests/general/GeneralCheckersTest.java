@@ -1,5 +1,6 @@
 package io.annulus.itests.general;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -66,6 +67,12 @@ class GeneralCheckersTest {
     void boundedWritesThatAreSettledByAMajority() {
         assertFound(
                 "staleness", ConsistencyBugs::settledByAMajority, Ingredient.VERSION_BOUND, Ingredient.NETWORK_FAULTS);
+    }
+
+    @Tag("thorough")
+    @Test
+    void anUnacknowledgedWriteWhoseOlderOriginsAreRetiredIsNotStale() {
+        assertEquals(List.of(), GeneralRun.of(Plan.of(3_076_257), Seams.NONE).violations());
     }
 
     @Tag("thorough")
