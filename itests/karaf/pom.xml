@@ -61,7 +61,7 @@
       <artifactId>annulus-camel</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- BundleUpdateIT installs these and their dependencies in place of camel-karaf. -->
+    <!-- BundleUpdateProof installs these and their dependencies in place of camel-karaf. -->
     <dependency>
       <groupId>org.apache.camel</groupId>
       <artifactId>camel-core-processor</artifactId>
@@ -263,7 +263,7 @@
     <profile>
       <id>rolling-upgrade</id>
       <properties>
-        <it.test>RollingUpgradeProof</it.test>
+        <it.test>RollingUpgradeProof,BundleUpdateProof</it.test>
       </properties>
     </profile>
   </profiles>

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -20,6 +21,7 @@ class TraceHashTest {
 
     private static final long SEED = 42;
 
+    @Tag("thorough")
     @ParameterizedTest
     @EnumSource(StoreKind.class)
     void sameSeedSameTraceInAnotherProcess(StoreKind store) throws IOException, InterruptedException {

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The soak of a minute, at a rate that leaves room for the modules that are tested beside it. */
@@ -19,6 +20,7 @@ class SoakIT {
     private static final long SEED = 7754;
 
     @Test
+    @Tag("thorough")
     void aMinutePasses() throws Exception {
         Plan plan = plan(1, EmbeddedHost.class);
 

@@ -16,7 +16,7 @@ public final class LoadedPeer {
             new Load(
                             Path.of("").toAbsolutePath(),
                             Integer.getInteger("node"),
-                            BundleUpdateIT.PAUSE_MILLIS,
+                            BundleUpdateProof.PAUSE_MILLIS,
                             millis -> node.keyspace("default"),
                             millis -> node.keyspace(Load.LINEARIZABLE))
                     .start();

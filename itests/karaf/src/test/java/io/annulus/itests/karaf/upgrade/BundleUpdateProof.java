@@ -66,7 +66,7 @@ import org.osgi.util.tracker.ServiceTracker;
  */
 @RunWith(PaxExam.class)
 @ExamReactorStrategy(PerClass.class)
-public class BundleUpdateIT {
+public class BundleUpdateProof {
     private static final String SEEDS = "annulus.peer.seeds";
     private static final String CLASS_PATH = "annulus.peer.classpath";
     private static final String REDIS_PORT = "annulus.redis.port";
