@@ -40,7 +40,7 @@ public record Terms(LocalRing local, RegionHost host) {
                 ? Optional.empty()
                 : Optional.of("region " + ownName + " has --direction "
                         + link.settings().direction().text() + ", so region " + link.region() + " needs --direction "
-                        + expected.text() + "; run kv:region add again");
+                        + expected.text() + "; run kv:region add again in the region that is wrong");
     }
 
     /** Why a gateway does not take one keyspace of a greeting. */

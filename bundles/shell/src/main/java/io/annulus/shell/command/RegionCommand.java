@@ -165,7 +165,7 @@ public final class RegionCommand extends NodeAction {
                 .findAny();
         if (old.isEmpty() && (gateways == null || keyspaces == null)) {
             throw new CommandException("A new link needs --gateways and --keyspaces, as in kv:region add " + region
-                    + " --as east --gateways 10.1.0.1:7900 --keyspaces default. Nothing was changed.");
+                    + " --as THIS_REGION --gateways 10.1.0.1:7900 --keyspaces default. Nothing was changed.");
         }
         RegionLink link = new RegionLink(
                 region,
