@@ -122,40 +122,22 @@
             <id>sbe-codecs</id>
             <phase>generate-sources</phase>
             <goals>
-              <goal>java</goal>
+              <goal>exec</goal>
             </goals>
             <configuration>
-              <includeProjectDependencies>false</includeProjectDependencies>
               <includePluginDependencies>true</includePluginDependencies>
-              <mainClass>uk.co.real_logic.sbe.SbeTool</mainClass>
-              <!-- All of them each time: the tool runs in Maven's own JVM and the properties stay set. -->
-              <systemProperties>
-                <systemProperty>
-                  <key>sbe.output.dir</key>
-                  <value>${project.build.directory}/generated-sources/sbe</value>
-                </systemProperty>
-                <systemProperty>
-                  <key>sbe.target.language</key>
-                  <value>Java</value>
-                </systemProperty>
-                <systemProperty>
-                  <key>sbe.validation.stop.on.error</key>
-                  <value>true</value>
-                </systemProperty>
-                <systemProperty>
-                  <key>sbe.validation.warnings.fatal</key>
-                  <value>true</value>
-                </systemProperty>
-                <systemProperty>
-                  <key>sbe.xinclude.aware</key>
-                  <value>false</value>
-                </systemProperty>
-                <systemProperty>
-                  <key>sbe.java.generate.interfaces</key>
-                  <value>false</value>
-                </systemProperty>
-              </systemProperties>
+              <!-- Its own JVM, because modules that are built in parallel reset Maven's system properties. -->
+              <executable>${java.home}/bin/java</executable>
               <arguments>
+                <argument>-Dsbe.output.dir=${project.build.directory}/generated-sources/sbe</argument>
+                <argument>-Dsbe.target.language=Java</argument>
+                <argument>-Dsbe.validation.stop.on.error=true</argument>
+                <argument>-Dsbe.validation.warnings.fatal=true</argument>
+                <argument>-Dsbe.xinclude.aware=false</argument>
+                <argument>-Dsbe.java.generate.interfaces=false</argument>
+                <argument>-cp</argument>
+                <classpath/>
+                <argument>uk.co.real_logic.sbe.SbeTool</argument>
                 <argument>${project.basedir}/src/main/sbe/annulus.xml</argument>
               </arguments>
             </configuration>
