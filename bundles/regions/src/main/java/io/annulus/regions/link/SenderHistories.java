@@ -29,7 +29,7 @@ public final class SenderHistories {
     private SenderHistories() {}
 
     /**
-     * Changes when the keyspace is truncated, when it is found to have missed a purge, and when the link is added anew, as by another ring of the
+     * Changes when the keyspace is truncated, when it is found to have missed a purge, and when the link is new, as from another ring of the
      * same name. It is 0 unless the link only sends.
      */
     public static long id(AgreedValues agreed, Link link, KeyspaceSettings keyspace) {
