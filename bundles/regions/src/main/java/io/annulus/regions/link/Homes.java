@@ -71,7 +71,7 @@ public final class Homes {
         return agreed.get(ID + keyspace)
                 .map(id -> id + " " + Generation.of(agreed, keyspace).epoch() + " " + breaks.restoredEpoch() + " "
                         + breaks.restoredMillis() + " " + AcceptedLosses.lastEpoch(agreed, keyspace))
-                .map(text -> Token.of(Utf8.bytes(text)).high() | 1)
+                .map(text -> Utf8.hash(text) | 1)
                 .orElse(0L);
     }
 

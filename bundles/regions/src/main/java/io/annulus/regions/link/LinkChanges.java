@@ -11,11 +11,9 @@ import io.annulus.spi.ring.AgreedValues;
 import io.annulus.spi.ring.Generation;
 import io.annulus.support.region.NextHome;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.ToLongFunction;
-import java.util.stream.Collectors;
 
 /**
  * How an operator's commands change the agreed values. Each method throws {@link IllegalArgumentException} where that makes no sense. Pure.
@@ -186,14 +184,6 @@ public final class LinkChanges {
 
     public static long recheckedMillis(AgreedValues agreed, String region, String keyspace) {
         return number(agreed, RECHECKED + region + "/" + keyspace);
-    }
-
-    /** The {@link #recheckedMillis} of all regions, as one text. */
-    static String rechecks(AgreedValues agreed, String keyspace) {
-        return agreed.under(RECHECKED).entrySet().stream()
-                .filter(check -> check.getKey().endsWith("/" + keyspace))
-                .map(Map.Entry::getValue)
-                .collect(Collectors.joining(" "));
     }
 
     /** Starts a full sync in which a region checks all records against its time of purge. */

@@ -3,7 +3,6 @@ package io.annulus.regions.link;
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.admin.FeatureLevel;
 import io.annulus.api.ring.Ring;
-import io.annulus.api.ring.Token;
 import io.annulus.regions.message.Request;
 import io.annulus.regions.message.Utf8;
 import io.annulus.spi.region.Links;
@@ -17,11 +16,13 @@ import java.util.Optional;
  * Tells whether a sender may have lost old values, without a tombstone, since it began to fill this region. It cannot vouch for those. Pure.
  *
  * <p>Agreed value {@code sender-history/KEYSPACE/REGION}: the word {@code awaited} until the sender's first greeting, and then its {@link #id} for as
- * long as that stays the same.
+ * long as that stays the same. The sender has {@code in-step/KEYSPACE/REGION}, a text that changes whenever it gets in step with that region after it
+ * may have missed a purge, or changes its link to one that only sends.
  */
 public final class SenderHistories {
     private static final String PREFIX = "sender-history/";
     private static final String AWAITED = "awaited";
+    private static final String IN_STEP = "in-step/";
 
     /** Leaves room for the other agreed values. Further senders cannot vouch. */
     private static final int MOST_KEPT = 1_024;
@@ -29,17 +30,34 @@ public final class SenderHistories {
     private SenderHistories() {}
 
     /**
-     * Changes when the keyspace is truncated, when it is found to have missed a purge, and when the link is new, as from another ring of the
-     * same name. It is 0 unless the link only sends.
+     * Changes when the keyspace is truncated, when it {@linkplain #gettingInStep gets in step}, and when the link is new, as from another ring of the
+     * same name. It is 0 below feature level 4, and unless the link only sends.
      */
-    public static long id(AgreedValues agreed, Link link, KeyspaceSettings keyspace) {
+    public static long id(AgreedValues agreed, int featureLevel, Link link, KeyspaceSettings keyspace) {
         String name = keyspace.name();
-        if (link.receives(name) || keyspace.linearizable()) {
+        if (keyspace.linearizable() || !hasId(featureLevel, link, name)) {
             return 0;
         }
-        String history =
-                link.id() + " " + Generation.of(agreed, name).epoch() + " " + LinkChanges.rechecks(agreed, name);
-        return Token.of(Utf8.bytes(history)).high() | 1;
+        String steps = String.join(",", agreed.under(IN_STEP + name + "/").values());
+        return Utf8.hash(link.id() + " " + Generation.of(agreed, name).epoch() + " " + steps) | 1;
+    }
+
+    /** Whether a keyspace that this region receives has an id on any link. */
+    public static boolean hasIds(AgreedValues agreed, int featureLevel, String keyspace) {
+        return new Links(agreed).of(keyspace).stream().anyMatch(link -> hasId(featureLevel, link, keyspace));
+    }
+
+    /**
+     * Changes this region's ids. A check, an acceptance or emptiness covers only what it holds now, and not what it has sent and lost since.
+     *
+     * @param occasion differs from the last one for that region
+     */
+    public static AgreedValues gettingInStep(AgreedValues agreed, String region, String keyspace, String occasion) {
+        return agreed.with(IN_STEP + keyspace + "/" + region, occasion);
+    }
+
+    public static Optional<String> lastOccasion(AgreedValues agreed, String region, String keyspace) {
+        return agreed.get(IN_STEP + keyspace + "/" + region);
     }
 
     /**
@@ -50,6 +68,16 @@ public final class SenderHistories {
     public static AgreedValues following(Ring ring, LinkChanges.Addition addition, AgreedValues added) {
         Link link = LinkChanges.find(added, addition.link().region());
         AgreedValues agreed = added;
+        Optional<Link> old = new Links(ring.agreed()).to(link.region());
+        for (String keyspace : link.sent()) {
+            // Nothing recorded that the keyspace got in step while it had no id.
+            if (old.filter(before -> !hasId(ring.featureLevel(), before, keyspace))
+                            .isPresent()
+                    && hasId(ring.featureLevel(), link, keyspace)
+                    && !addition.linearizable().contains(keyspace)) {
+                agreed = gettingInStep(agreed, link.region(), keyspace, Long.toString(ring.epoch()));
+            }
+        }
         for (String keyspace : link.received()) {
             if (ring.featureLevel() >= FeatureLevel.FOURTH
                     && !link.sends(keyspace)
@@ -89,6 +117,10 @@ public final class SenderHistories {
 
     static String nameOf(String region, String keyspace) {
         return PREFIX + keyspace + "/" + region;
+    }
+
+    private static boolean hasId(int featureLevel, Link link, String keyspace) {
+        return featureLevel >= FeatureLevel.FOURTH && link.sends(keyspace) && !link.receives(keyspace);
     }
 
     /** The senders of restored data, and of data from before the first link, are unknown. */

@@ -24,7 +24,7 @@ public record Terms(LocalRing local, RegionHost host) {
                             name,
                             emptyMillis,
                             describe(found),
-                            SenderHistories.id(local.agreed(), link, found.settings()))));
+                            SenderHistories.id(local.agreed(), local.featureLevel(), link, found.settings()))));
         }
         Map<String, String> directions = new TreeMap<>();
         link.settings().keyspaceDirections().forEach((name, direction) -> directions.put(name, direction.text()));
@@ -63,7 +63,8 @@ public record Terms(LocalRing local, RegionHost host) {
         if (!direction.opposite().text().equals(hello.directionOf(name))) {
             return Optional.of("region " + ownName + " has it as " + name + ":" + direction.text() + ", so region "
                     + link.region() + " needs " + name + ":"
-                    + direction.opposite().text() + "; run kv:region add again with that in --keyspaces");
+                    + direction.opposite().text()
+                    + "; run kv:region add again with --keyspaces in the region that is wrong");
         }
         if (keyspace.isEmpty()) {
             return Optional.of("the gateway " + local.self() + " of region " + ownName

@@ -6,7 +6,6 @@ import io.annulus.api.cluster.MemberView;
 import io.annulus.api.cluster.NodeId;
 import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.RingMember;
-import io.annulus.api.ring.Token;
 import io.annulus.regions.message.Reply;
 import io.annulus.regions.message.Reply.Presence;
 import io.annulus.regions.message.Request;
@@ -59,7 +58,7 @@ public final class Roll {
 
     /** The id of this region's side of a link. It changes with the roll, and when an operator changes the link. Never 0. */
     public long idOf(Link link) {
-        return hash(link.id() + " " + link.syncs() + " " + mark) | 1;
+        return Utf8.hash(link.id() + " " + link.syncs() + " " + mark) | 1;
     }
 
     /** Asks the members of which gossip reports a new start. */
@@ -133,7 +132,7 @@ public final class Roll {
                     .filter(known -> known.generation() == generation)
                     .map(Answer::incarnation)
                     .orElse(generation);
-            mark += hash(member.node() + " " + life + (local.isDead(member) ? " dead" : ""));
+            mark += Utf8.hash(member.node() + " " + life + (local.isDead(member) ? " dead" : ""));
         }
     }
 
@@ -147,9 +146,5 @@ public final class Roll {
                 .map(MemberView::member)
                 .map(Member::generation)
                 .orElse(0L);
-    }
-
-    private static long hash(String text) {
-        return Token.of(Utf8.bytes(text)).high();
     }
 }

@@ -87,6 +87,14 @@ public final class Surveys {
         });
     }
 
+    /** @param receiver gets whether all members have this node's ring, or a later one */
+    public void confirmRing(Link link, Consumer<Boolean> receiver) {
+        ask(
+                new Request.AskProgress(link.region(), "", false),
+                survey -> receiver.accept(
+                        survey.answers().stream().allMatch(member -> member.ringEpoch() >= survey.epoch())));
+    }
+
     /** The answer to {@link Request.AskLag}. */
     public void lag(Link link, String keyspace, Consumer<Reply> reply) {
         if (!keyspace.isEmpty() && !link.sends(keyspace)) {

@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -30,6 +31,8 @@ import java.util.stream.Stream;
 public final class RegionMessages {
     /** In place of the hash of a shipped record. */
     private static final long FROM_BACKLOG = 1;
+
+    private static final Pattern HISTORY_ID = Pattern.compile("[0-9a-f]{1,16}");
 
     /** The note of a shipment that every owner must store. */
     private static final String TO_ALL = "all";
@@ -173,7 +176,7 @@ public final class RegionMessages {
                 .filter(pair -> pair.length == 2)
                 .forEach(pair -> directions.putIfAbsent(pair[0], pair[1]));
         Iterator<Long> ids = Stream.of(wire.subject().split(" "))
-                .map(word -> word.matches("[0-9a-f]{1,16}") ? Long.parseUnsignedLong(word, 16) : 0)
+                .map(word -> HISTORY_ID.matcher(word).matches() ? Long.parseUnsignedLong(word, 16) : 0)
                 .iterator();
         List<Request.Proposed> keyspaces = new ArrayList<>();
         for (Item item : wire.items()) {

@@ -1,5 +1,6 @@
 package io.annulus.regions.message;
 
+import io.annulus.api.ring.Token;
 import java.nio.charset.StandardCharsets;
 
 /** Text in messages, stored values and hashes. Pure. */
@@ -12,5 +13,10 @@ public final class Utf8 {
 
     public static String text(byte[] bytes) {
         return new String(bytes, StandardCharsets.UTF_8);
+    }
+
+    /** Regions store such hashes, so they must stay the same. */
+    public static long hash(String text) {
+        return Token.of(bytes(text)).high();
     }
 }

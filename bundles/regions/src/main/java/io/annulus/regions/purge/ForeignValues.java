@@ -98,7 +98,7 @@ public final class ForeignValues {
         Steps open = new Steps();
         isStepping = true;
         for (String name : due) {
-            Runnable end = () -> changes.put(name, agreed -> ForeignMarks.ended(agreed, region(), name));
+            Runnable end = () -> changes.put(name, agreed -> ended(agreed, name));
             boolean isSent = channel.link().sends(name);
             if (isClear(name)) {
                 end.run();
@@ -121,6 +121,15 @@ public final class ForeignValues {
                 local.vote(ring -> changed(ring.agreed(), seen, changes), () -> isStepping = false);
             }
         });
+    }
+
+    private AgreedValues ended(AgreedValues before, String name) {
+        AgreedValues agreed = ForeignMarks.ended(before, region(), name);
+        boolean hasNeverPurged =
+                channel.pastOf(name).filter(past -> past.purgedMillis() == 0).isPresent();
+        return hasNeverPurged || !SenderHistories.hasIds(agreed, local.featureLevel(), name)
+                ? agreed
+                : SenderHistories.gettingInStep(agreed, region(), name, Long.toString(local.epoch()));
     }
 
     /** Leaves out the changes whose mark or link is no longer the one that was seen. */

@@ -8,6 +8,7 @@ import io.annulus.regions.link.Channel;
 import io.annulus.regions.link.ForeignMarks;
 import io.annulus.regions.link.Homes;
 import io.annulus.regions.link.LinkChanges;
+import io.annulus.regions.link.SenderHistories;
 import io.annulus.regions.local.LocalRing;
 import io.annulus.regions.local.Surveys;
 import io.annulus.regions.message.KeyspacePast;
@@ -87,6 +88,16 @@ public final class MissedPurges {
                 : strayCopy(name).or(() -> missedPurge(name));
     }
 
+    /** A joint purge would raise the time of a one-way sender without changing its id. */
+    public Optional<String> purgeObstacle(String name) {
+        return host.keyspace(name)
+                .filter(keyspace ->
+                        isBehind(keyspace) && SenderHistories.hasIds(local.agreed(), local.featureLevel(), name))
+                .map(any -> "keyspace '" + name
+                        + "' is not purged until all members have recorded that it has caught up with region "
+                        + region() + "; start or remove those that are down");
+    }
+
     /** Whether the other region has said how far it has purged, and this one is not behind that. */
     public boolean knowsOfNone(String name) {
         return channel.pastOf(name).isPresent()
@@ -121,12 +132,17 @@ public final class MissedPurges {
                         + region() + " --accept-old-data";
     }
 
-    /** An obstacle that no full sync can remove, because the other region never sees these records, or this one must be upgraded first. */
+    /** An obstacle that no full sync can remove, because the other region never sees these records, or this one needs an upgrade or a member. */
     public Optional<String> problem() {
         return channel.link().received().stream()
                 .filter(name -> !channel.link().sends(name) || !canAdopt())
                 .flatMap(name -> (hasWaited(name) ? obstacle(name) : strayCopy(name)).stream())
-                .findFirst();
+                .findFirst()
+                .or(() -> channel.link().received().stream()
+                        .filter(name ->
+                                hasWaited(name) && !local.members().stream().allMatch(local::isReachable))
+                        .flatMap(name -> purgeObstacle(name).stream())
+                        .findFirst());
     }
 
     /** @param catchUps those of this link, by keyspace */
@@ -243,7 +259,32 @@ public final class MissedPurges {
         Runnable next = theirs > keyspace.announcedPurgeMillis()
                 ? () -> markOthers(name, provenance, announce, ended)
                 : announce;
-        catchUps.reach(0, obstacle -> obstacle.ifPresentOrElse(why -> ended.run(), next));
+        catchUps.reach(
+                0,
+                obstacle -> obstacle.ifPresentOrElse(
+                        why -> ended.run(), () -> changeHistory(keyspace, theirs, next, ended)));
+    }
+
+    /** Times of purge travel apart from the ring, so every gateway must have the new id before it can report the new time. */
+    private void changeHistory(LinkedKeyspace keyspace, long theirs, Runnable done, Runnable failed) {
+        String name = keyspace.settings().name();
+        long shared = Separations.sharedMillis(local.agreed(), region(), keyspace);
+        if (theirs <= shared || !SenderHistories.hasIds(local.agreed(), local.featureLevel(), name)) {
+            done.run();
+            return;
+        }
+        // Unlike an assumed time, the announced one is the same for all members, so their votes do not alternate.
+        String occasion = shared + " "
+                + channel.pastOf(name).map(KeyspacePast::purgedMillis).orElse(theirs);
+        Runnable confirm = () -> surveys.confirmRing(channel.link(), isKnown -> (isKnown ? done : failed).run());
+        if (SenderHistories.lastOccasion(local.agreed(), region(), name).equals(Optional.of(occasion))) {
+            confirm.run();
+        } else {
+            local.rings()
+                    .agree(
+                            ring -> SenderHistories.gettingInStep(ring.agreed(), region(), name, occasion),
+                            Completion.of(ring -> confirm.run(), stillDue -> failed.run()));
+        }
     }
 
     /** The time of a region that may have missed the purges of another sender would hide that this region has missed them too. */

@@ -209,7 +209,7 @@ public final class Gateway implements LinkNetwork.Server {
                             links(),
                             region,
                             keyspace.settings().name(),
-                            SenderHistories.id(local.agreed(), link, keyspace.settings())));
+                            SenderHistories.id(local.agreed(), local.featureLevel(), link, keyspace.settings())));
         }
 
         private void dispatch(Link link, Request request, Consumer<Reply> reply, Runnable refuse) {

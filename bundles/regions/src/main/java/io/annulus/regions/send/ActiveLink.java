@@ -111,7 +111,9 @@ public final class ActiveLink {
     public CatchUps catchUps(Request.AskLag question) {
         return catchUps.computeIfAbsent(
                 question,
-                same -> newCatchUps(question, name -> missed.obstacle(name).or(() -> foreign.obstacle(name))));
+                same -> newCatchUps(question, name -> missed.obstacle(name)
+                        .or(() -> foreign.obstacle(name))
+                        .or(() -> missed.purgeObstacle(name).filter(any -> question.isForPurge()))));
     }
 
     /** Whether this region is known to have missed no purge of the other one. */

@@ -4,11 +4,18 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.annulus.api.KeyspaceMode;
+import io.annulus.api.KeyspaceSettings;
+import io.annulus.api.admin.FeatureLevel;
+import io.annulus.api.cluster.Endpoint;
+import io.annulus.api.region.RegionLink;
 import io.annulus.regions.message.Request;
+import io.annulus.spi.region.Links.Link;
 import io.annulus.spi.region.Separations;
 import io.annulus.spi.ring.AgreedValues;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class ForeignMarksTest {
@@ -18,6 +25,8 @@ class ForeignMarksTest {
             .with("foreign/carts/west", "8 checking")
             .with("sender-history/carts/east", "awaited")
             .with("sender-history/carts/west", "-5")
+            .with("in-step/carts/east", "0 1000")
+            .with("in-step/carts/west", "9")
             .with("separated/south/carts", "1000");
 
     @Test
@@ -41,6 +50,20 @@ class ForeignMarksTest {
         assertTrue(SenderHistories.isUnbroken(STORED, "west", "carts", -5));
         assertFalse(SenderHistories.isUnbroken(STORED, "west", "carts", 5));
         assertFalse(SenderHistories.isUnbroken(STORED, "south", "carts", 0));
+    }
+
+    @Test
+    void aStoredHistoryKeepsItsId() {
+        Link link = new Link(
+                RegionLink.to("north", List.of(new Endpoint("one", 1)), Set.of("carts"))
+                        .with(RegionLink.Direction.SEND),
+                3,
+                0,
+                false);
+        KeyspaceSettings carts = KeyspaceSettings.of("carts", KeyspaceMode.CAUSAL, 3);
+
+        assertEquals(3470106131391740233L, SenderHistories.id(STORED, FeatureLevel.FOURTH, link, carts));
+        assertEquals(0, SenderHistories.id(STORED, FeatureLevel.THIRD, link, carts));
     }
 
     @Test

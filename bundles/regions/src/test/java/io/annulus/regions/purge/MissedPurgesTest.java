@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.api.KeyspaceSettings;
+import io.annulus.api.admin.FeatureLevel;
+import io.annulus.api.cluster.MemberStatus;
 import io.annulus.api.region.LinkStatus;
 import io.annulus.api.region.RegionLink;
 import io.annulus.regions.TestRegion;
@@ -86,6 +88,30 @@ class MissedPurgesTest {
         agree("empty/carts", THEIRS);
         east.answer(Request.AskLag.class, new Lag(0, 0));
         assertTrue(missed.knowsOfNone("carts"));
+    }
+
+    @Test
+    void aOneWaySenderAdoptsTheTimeOnlyWhenAllMembersHaveItsNewId() {
+        fallBehind(RegionLink.Direction.RECEIVE);
+        east.rings.change(ring -> ring.atLevel(FeatureLevel.FOURTH));
+        east.addLink("north", RegionLink.Direction.SEND);
+        agree("empty/carts", THEIRS);
+        long epoch = east.ring().epoch();
+        NodeStatus status = new NodeStatus(LinkStatus.State.UP, 0, 0, 0, 0, "");
+        east.allMembersReply(Progress.idle(epoch, status));
+        east.memberReplies.put(2, Progress.idle(epoch - 1, status));
+        east.answer(Request.AskLag.class, new Lag(0, 0));
+        east.seconds(2);
+        east.membership.believe(east.ring().members().get(2).node(), MemberStatus.DOWN);
+        assertEquals(
+                missed.purgeObstacle("carts").orElseThrow(), missed.problem().orElseThrow());
+
+        east.membership.believe(east.ring().members().get(2).node(), MemberStatus.UP);
+        east.allMembersReply(Progress.idle(epoch, status));
+
+        assertAdoptsAfterCatchingUp();
+        assertEquals(Optional.of("0 " + THEIRS), east.ring().agreed().get("in-step/carts/west"));
+        assertEquals(Optional.empty(), missed.purgeObstacle("carts"));
     }
 
     private void assertAdoptsAfterCatchingUp() {

@@ -52,6 +52,15 @@ class SinkTest {
     }
 
     @Test
+    void nothingIsStoredBeforeTheRingHasTheSendersId() {
+        east.rings.change(ring -> ring.agreeing(ring.agreed().with("sender-history/carts/west", "awaited")));
+        ship(east.entry("a"));
+
+        assertRefused("its ring is recording the new sender");
+        assertEquals(List.of(), stored());
+    }
+
+    @Test
     void aMinorityIsNotEnough() {
         east.membership.believe(east.ring().members().get(2).node(), MemberStatus.DOWN);
         east.memberReplies.put(1, new Reply.Refused("disk full"));

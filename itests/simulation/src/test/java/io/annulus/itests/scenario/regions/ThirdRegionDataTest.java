@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.annulus.api.admin.FeatureLevel;
 import io.annulus.api.region.RegionLink.Direction;
+import io.annulus.api.ring.Token;
+import io.annulus.regions.message.Utf8;
 import io.annulus.rig.sim.SimulatedRegion;
 import io.annulus.rig.sim.SimulatedRegions;
 import java.time.Duration;
@@ -15,6 +17,7 @@ import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -106,8 +109,8 @@ class ThirdRegionDataTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void norCanASenderThatWasRestored(boolean isDeclared) {
+    @CsvSource({"true,false", "false,false", "true,true", "false,true"})
+    void norCanASenderThatWasRestored(boolean isDeclared, boolean acceptsOldData) {
         east.purge("gone");
         west.add(west.linkTo(north).with(Direction.SEND));
         west.backUp();
@@ -117,6 +120,9 @@ class ThirdRegionDataTest {
         north.add(north.linkTo(west).with(Direction.RECEIVE));
         north.catchUp(west);
         west.restore(isDeclared);
+        if (acceptsOldData) {
+            west.accept(west.linkTo(east));
+        }
         east.add(east.linkTo(west));
         west.catchUp(east);
 
@@ -126,11 +132,66 @@ class ThirdRegionDataTest {
     }
 
     @Test
-    void aSenderThatIsNewerThanTheReceiverCanVouch() {
-        east.purge("gone");
+    void norCanASenderThatWasRolledBackToAnEmptyKeyspace() {
+        purgeWithoutWest();
         SimulatedRegion south = rings.region("south", carts(1));
         rings.link(south, north, Direction.SEND);
+        south.backUp();
+        rings.link(west, south);
+        south.catchUp(west);
+        south.add(south.linkTo(north).with(Direction.SEND));
+        north.catchUp(south);
+        west.detach(south);
+        south.restore(false);
+
         rings.link(east, south);
+        rings.link(east, north, Direction.SEND);
+
+        assertDoubt();
+    }
+
+    @Test
+    void norCanASenderThatLostTheValueBeforeItWasChecked() {
+        purgeWithoutWest();
+        west.purge("other");
+        east.delete("other");
+        SimulatedRegion south = rings.region("south", carts(1));
+        rings.link(west, south);
+        rings.seconds(10);
+        rings.link(south, north, Direction.SEND);
+        north.catchUp(south);
+        south.detach(west);
+        south.node(1).disk().drop(KEYSPACE, Token.of(Utf8.bytes("gone")), Utf8.bytes("gone"));
+
+        rings.link(east, south);
+        rings.link(east, north, Direction.SEND);
+
+        assertDoubt();
+    }
+
+    @Test
+    void norCanASenderThatWasCheckedWhileItsLinkHadAnotherDirection() {
+        purgeWithoutWest();
+        rings.link(west, north, Direction.SEND);
+        north.catchUp(west);
+        west.add(west.linkTo(north));
+        west.node(1).disk().drop(KEYSPACE, Token.of(Utf8.bytes("gone")), Utf8.bytes("gone"));
+        rings.link(east, west);
+        rings.seconds(30);
+
+        west.add(west.linkTo(north).with(Direction.SEND));
+        rings.link(east, north, Direction.SEND);
+
+        assertDoubt();
+    }
+
+    @Test
+    void aNewSenderCanVouchIfItWasFilledFirst() {
+        east.purge("gone");
+        SimulatedRegion south = rings.region("south", carts(1));
+        rings.link(east, south);
+        rings.seconds(10);
+        rings.link(south, north, Direction.SEND);
 
         rings.link(east, north, Direction.SEND);
 
@@ -162,6 +223,22 @@ class ThirdRegionDataTest {
         assertHas(old.failToCatchUp(east), DOUBT);
         old.accept(old.linkTo(east).with(Direction.RECEIVE));
         old.catchUp(east);
+    }
+
+    @Test
+    void aNewRegionNeedsNoAcceptanceToSendToAnOldReceiver() {
+        rings.link(east, north, Direction.SEND);
+        east.detach(west);
+        east.purge("gone");
+        SimulatedRegion south = rings.region("south", carts(3));
+
+        rings.link(south, north, Direction.SEND);
+        rings.link(east, south);
+        rings.seconds(30);
+
+        north.catchUp(south);
+        east.purge("other");
+        assertEquals(List.of(Set.of(), Set.of("tea")), List.of(north.get("other"), north.get("kept")));
     }
 
     @Test
