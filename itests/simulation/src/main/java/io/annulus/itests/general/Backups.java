@@ -77,6 +77,7 @@ final class Backups {
         backups.get(region).snapshots().get(node).run();
         node.node().restore();
         region.lose(node.node().toString());
+        region.restoredAlone.put(node, backups.get(region).rings());
         nodes.start(region, node);
         return true;
     }

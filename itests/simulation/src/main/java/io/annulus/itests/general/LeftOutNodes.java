@@ -57,6 +57,22 @@ record LeftOutNodes(Stage stage, NodeWork nodes, Weather weather) {
         }
     }
 
+    /**
+     * The ring can change between two snapshots. A restore of all nodes may then discard the later ring, and a node that is afterwards restored alone
+     * to that ring is rightly refused too.
+     */
+    static boolean hasDiscardedSnapshot(Region region, SimulatedAnnulus node) {
+        if (!region.restoredAlone.containsKey(node) || !refused(region).contains(node)) {
+            return false;
+        }
+        long epoch = Region.ringOf(node).epoch();
+        return region.restoredAlone.get(node).stream().anyMatch(ring -> ring.epoch() == epoch)
+                && region.ring().stream()
+                        .flatMap(ring -> ring.agreed().under("restored/").values().stream())
+                        .map(fork -> fork.split(" "))
+                        .anyMatch(fork -> Long.parseLong(fork[0]) < epoch && epoch < Long.parseLong(fork[1]));
+    }
+
     private static List<SimulatedAnnulus> refused(Region region) {
         return region.nodes.stream()
                 .filter(node -> node.annulus()

@@ -276,6 +276,12 @@ final class NodeWork {
                 node.node().stop();
                 node.node().store().declareLatest();
                 start(region, node);
+            } else if (LeftOutNodes.hasDiscardedSnapshot(region, node)) {
+                stage.note("OPERATOR starts " + node.node() + " on an empty directory");
+                region.restoredAlone.remove(node);
+                node.node().stop();
+                node.node().wipe();
+                start(region, node);
             } else if (region.addresses.needsNewSeeds(region, node)) {
                 stage.note("OPERATOR gives " + node.node() + " the new seeds");
                 restart(region, List.of(node));

@@ -69,6 +69,9 @@ final class Region {
     /** The nodes that have reported arcs which their snapshot lacks, with the store id that they then took. */
     final Map<SimulatedAnnulus, Long> lackingArcs = new HashMap<>();
 
+    /** The nodes that were restored alone, with the rings in the snapshots of that time. */
+    final Map<SimulatedAnnulus, List<Ring>> restoredAlone = new HashMap<>();
+
     /** The nodes that the operator has tried to add, once for each attempt. */
     final List<NodeId> invited = new ArrayList<>();
 

@@ -77,6 +77,12 @@ class GeneralCheckersTest {
 
     @Tag("thorough")
     @Test
+    void aNodeThatIsRestoredToADiscardedRingServesOnceItIsEmptied() {
+        assertEquals(List.of(), GeneralRun.of(Plan.of(3_079_472), Seams.NONE).violations());
+    }
+
+    @Tag("thorough")
+    @Test
     void aFeedThatHidesItsGaps() {
         assertFound(
                 "nor a gap",
