@@ -53,12 +53,16 @@ public final class TestRegion {
             world.addNodes(3).stream().map(SimulatedNode::settings).toList();
     public final TestMembership membership = new TestMembership(all.get(0).node(), all);
 
-    /** Every member owns every key, and every vote passes at once. */
+    public Optional<RuntimeException> voteFailure = Optional.empty();
+
+    /** Every member owns every key, and every vote ends at once. */
     public final TestRings rings = new TestRings(firstRing(), asked -> {}) {
         @Override
         public void agree(Function<Ring, AgreedValues> change, Completion<Ring> completion) {
-            use(ring().agreeingOnly(change.apply(ring())));
-            completion.onResult(ring());
+            voteFailure.ifPresentOrElse(completion::onFailure, () -> {
+                use(ring().agreeingOnly(change.apply(ring())));
+                completion.onResult(ring());
+            });
         }
     };
 

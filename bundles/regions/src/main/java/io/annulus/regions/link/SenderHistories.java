@@ -61,7 +61,8 @@ public final class SenderHistories {
     }
 
     /**
-     * Completes the addition of a link. If it only receives a keyspace, and no value here has come from that region, its id is awaited.
+     * Completes the addition of a link. If it only receives a keyspace, and no value here has come from that region, its id is awaited. If it
+     * changes to one that only sends, this region's ids change.
      *
      * @param ring before the addition
      */

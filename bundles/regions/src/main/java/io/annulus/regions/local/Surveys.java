@@ -87,12 +87,12 @@ public final class Surveys {
         });
     }
 
-    /** @param receiver gets whether all members have this node's ring, or a later one */
+    /** @param receiver gets whether all members have this node's ring, or a later one; false if it has none */
     public void confirmRing(Link link, Consumer<Boolean> receiver) {
         ask(
                 new Request.AskProgress(link.region(), "", false),
-                survey -> receiver.accept(
-                        survey.answers().stream().allMatch(member -> member.ringEpoch() >= survey.epoch())));
+                survey -> receiver.accept(!survey.answers().isEmpty()
+                        && survey.answers().stream().allMatch(member -> member.ringEpoch() >= survey.epoch())));
     }
 
     /** The answer to {@link Request.AskLag}. */

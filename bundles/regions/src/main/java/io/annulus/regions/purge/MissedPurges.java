@@ -65,6 +65,9 @@ public final class MissedPurges {
     /** By keyspace, the restore to whose data those two times refer. */
     private final Map<String, Optional<RestoredData>> restores = new HashMap<>();
 
+    /** By keyspace, why the last vote on its new id has failed. */
+    private final Map<String, String> failedVotes = new HashMap<>();
+
     private final Set<String> running = new HashSet<>();
     private long steppedNanos;
 
@@ -95,7 +98,7 @@ public final class MissedPurges {
                         isBehind(keyspace) && SenderHistories.hasIds(local.agreed(), local.featureLevel(), name))
                 .map(any -> "keyspace '" + name
                         + "' is not purged until all members have recorded that it has caught up with region "
-                        + region() + "; start or remove those that are down");
+                        + region() + "; " + failedVotes.getOrDefault(name, "start or remove those that are down"));
     }
 
     /** Whether the other region has said how far it has purged, and this one is not behind that. */
@@ -132,15 +135,15 @@ public final class MissedPurges {
                         + region() + " --accept-old-data";
     }
 
-    /** An obstacle that no full sync can remove, because the other region never sees these records, or this one needs an upgrade or a member. */
+    /** An obstacle that no full sync can remove, because the other region never sees these records, or this one needs an upgrade, a member or a vote. */
     public Optional<String> problem() {
         return channel.link().received().stream()
                 .filter(name -> !channel.link().sends(name) || !canAdopt())
                 .flatMap(name -> (hasWaited(name) ? obstacle(name) : strayCopy(name)).stream())
                 .findFirst()
                 .or(() -> channel.link().received().stream()
-                        .filter(name ->
-                                hasWaited(name) && !local.members().stream().allMatch(local::isReachable))
+                        .filter(name -> failedVotes.containsKey(name)
+                                || hasWaited(name) && !local.members().stream().allMatch(local::isReachable))
                         .flatMap(name -> purgeObstacle(name).stream())
                         .findFirst());
     }
@@ -160,6 +163,7 @@ public final class MissedPurges {
                                     || separatedMillis(name).isPresent()));
             if (due.isEmpty()) {
                 dueNanos.remove(name);
+                failedVotes.remove(name);
                 continue;
             }
             dueNanos.putIfAbsent(name, steppedNanos);
@@ -276,14 +280,20 @@ public final class MissedPurges {
         // Unlike an assumed time, the announced one is the same for all members, so their votes do not alternate.
         String occasion = shared + " "
                 + channel.pastOf(name).map(KeyspacePast::purgedMillis).orElse(theirs);
-        Runnable confirm = () -> surveys.confirmRing(channel.link(), isKnown -> (isKnown ? done : failed).run());
+        Runnable confirm = () -> {
+            failedVotes.remove(name);
+            surveys.confirmRing(channel.link(), isKnown -> (isKnown ? done : failed).run());
+        };
         if (SenderHistories.lastOccasion(local.agreed(), region(), name).equals(Optional.of(occasion))) {
             confirm.run();
         } else {
             local.rings()
                     .agree(
                             ring -> SenderHistories.gettingInStep(ring.agreed(), region(), name, occasion),
-                            Completion.of(ring -> confirm.run(), stillDue -> failed.run()));
+                            Completion.of(ring -> confirm.run(), failure -> {
+                                failedVotes.put(name, "the vote failed: " + failure.getMessage());
+                                failed.run();
+                            }));
         }
     }
 

@@ -113,7 +113,7 @@ public final class ActiveLink {
                 question,
                 same -> newCatchUps(question, name -> missed.obstacle(name)
                         .or(() -> foreign.obstacle(name))
-                        .or(() -> missed.purgeObstacle(name).filter(any -> question.isForPurge()))));
+                        .or(() -> question.isForPurge() ? missed.purgeObstacle(name) : Optional.empty())));
     }
 
     /** Whether this region is known to have missed no purge of the other one. */

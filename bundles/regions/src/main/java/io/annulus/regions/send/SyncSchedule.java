@@ -1,7 +1,6 @@
 package io.annulus.regions.send;
 
 import io.annulus.api.ring.Ring;
-import io.annulus.api.ring.Token;
 import io.annulus.api.storage.SystemStore;
 import io.annulus.regions.RegionsConfig;
 import io.annulus.regions.link.LinkLedger;
@@ -181,10 +180,9 @@ public final class SyncSchedule {
      */
     private long currentMark() {
         Link link = outlet.channel().link();
-        return Token.of(Utf8.bytes(ledger.remoteId() + " " + link.syncs() + " "
-                        + local.ring().map(Ring::settledEpoch).orElse(0L) + " "
-                        + local.membership().self().storeId() + " " + LateCopies.count(system) + " "
-                        + declaration))
-                .high();
+        return Utf8.hash(ledger.remoteId() + " " + link.syncs() + " "
+                + local.ring().map(Ring::settledEpoch).orElse(0L) + " "
+                + local.membership().self().storeId() + " " + LateCopies.count(system) + " "
+                + declaration);
     }
 }

@@ -9,6 +9,7 @@ import io.annulus.api.admin.FeatureLevel;
 import io.annulus.api.cluster.MemberStatus;
 import io.annulus.api.region.LinkStatus;
 import io.annulus.api.region.RegionLink;
+import io.annulus.api.ring.RingState.Standing;
 import io.annulus.regions.TestRegion;
 import io.annulus.regions.local.Surveys;
 import io.annulus.regions.message.KeyspacePast;
@@ -92,14 +93,9 @@ class MissedPurgesTest {
 
     @Test
     void aOneWaySenderAdoptsTheTimeOnlyWhenAllMembersHaveItsNewId() {
-        fallBehind(RegionLink.Direction.RECEIVE);
-        east.rings.change(ring -> ring.atLevel(FeatureLevel.FOURTH));
-        east.addLink("north", RegionLink.Direction.SEND);
-        agree("empty/carts", THEIRS);
+        fallBehindAsOneWaySender();
         long epoch = east.ring().epoch();
-        NodeStatus status = new NodeStatus(LinkStatus.State.UP, 0, 0, 0, 0, "");
-        east.allMembersReply(Progress.idle(epoch, status));
-        east.memberReplies.put(2, Progress.idle(epoch - 1, status));
+        east.memberReplies.put(2, idleAt(epoch - 1));
         east.answer(Request.AskLag.class, new Lag(0, 0));
         east.seconds(2);
         east.membership.believe(east.ring().members().get(2).node(), MemberStatus.DOWN);
@@ -107,11 +103,53 @@ class MissedPurgesTest {
                 missed.purgeObstacle("carts").orElseThrow(), missed.problem().orElseThrow());
 
         east.membership.believe(east.ring().members().get(2).node(), MemberStatus.UP);
-        east.allMembersReply(Progress.idle(epoch, status));
+        east.allMembersReply(idleAt(epoch));
 
         assertAdoptsAfterCatchingUp();
         assertEquals(Optional.of("0 " + THEIRS), east.ring().agreed().get("in-step/carts/west"));
         assertEquals(Optional.empty(), missed.purgeObstacle("carts"));
+    }
+
+    @Test
+    void aNodeThatLosesItsRingDuringTheVoteAdoptsNothing() {
+        fallBehindAsOneWaySender();
+        east.rings.listen(state -> {
+            if (state.standing() != Standing.CONFLICT) {
+                east.rings.stand(Standing.CONFLICT);
+            }
+        });
+
+        east.answer(Request.AskLag.class, new Lag(0, 0));
+
+        assertEquals(Standing.CONFLICT, east.local.standing());
+        assertEquals(0, east.host.purgedMillis);
+    }
+
+    @Test
+    void aFailedVoteOnTheNewIdIsReportedUntilOnePasses() {
+        fallBehindAsOneWaySender();
+        east.voteFailure = Optional.of(new IllegalStateException("the disk is full"));
+        east.answer(Request.AskLag.class, new Lag(0, 0));
+        east.seconds(2);
+        TestRegion.assertHas(missed.problem().orElse(""), "the disk is full");
+        assertEquals(missed.problem(), missed.purgeObstacle("carts"));
+
+        east.voteFailure = Optional.empty();
+
+        assertAdoptsAfterCatchingUp();
+        assertEquals(Optional.empty(), missed.problem());
+    }
+
+    private void fallBehindAsOneWaySender() {
+        fallBehind(RegionLink.Direction.RECEIVE);
+        east.rings.change(ring -> ring.atLevel(FeatureLevel.FOURTH));
+        east.addLink("north", RegionLink.Direction.SEND);
+        agree("empty/carts", THEIRS);
+        east.allMembersReply(idleAt(east.ring().epoch()));
+    }
+
+    private static Progress idleAt(long epoch) {
+        return Progress.idle(epoch, new NodeStatus(LinkStatus.State.UP, 0, 0, 0, 0, ""));
     }
 
     private void assertAdoptsAfterCatchingUp() {

@@ -186,6 +186,23 @@ class ThirdRegionDataTest {
     }
 
     @Test
+    void aValueThatASenderHasAcceptedFlowsUntilItIsDeletedThere() {
+        purgeWithoutWest();
+        east.add(east.linkTo(west).with(Direction.SEND));
+        west.accept(west.linkTo(east).with(Direction.RECEIVE));
+        rings.seconds(30);
+        rings.link(west, north, Direction.SEND);
+        rings.link(east, north, Direction.SEND);
+        north.catchUp(east);
+        assertEquals(List.of(Set.of("tea"), Set.of("tea")), List.of(west.get("gone"), north.get("gone")));
+
+        west.delete("gone");
+
+        rings.seconds(5);
+        assertEquals(Set.of(), north.get("gone"));
+    }
+
+    @Test
     void aNewSenderCanVouchIfItWasFilledFirst() {
         east.purge("gone");
         SimulatedRegion south = rings.region("south", carts(1));
