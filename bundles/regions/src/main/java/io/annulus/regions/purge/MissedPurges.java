@@ -247,7 +247,7 @@ public final class MissedPurges {
     private void adopt(LinkedKeyspace keyspace, long theirs, CatchUps catchUps, Runnable ended) {
         String name = keyspace.settings().name();
         Link link = channel.link();
-        Runnable announce = () -> keyspace.announcePurge(theirs, isStored -> {
+        Runnable store = () -> keyspace.announcePurge(theirs, isStored -> {
             if (isStored && separatedMillis(name).isPresent()) {
                 local.vote(
                         ring -> isSameData(ring.agreed(), name)
@@ -258,6 +258,8 @@ public final class MissedPurges {
                 ended.run();
             }
         });
+        // A node without a ring sees no links, so it has skipped the votes that must come first.
+        Runnable announce = () -> (local.ring().isPresent() ? store : ended).run();
         Provenance provenance =
                 channel.pastOf(name).map(KeyspacePast::provenance).orElse(Provenance.NONE);
         Runnable next = theirs > keyspace.announcedPurgeMillis()

@@ -126,6 +126,16 @@ class MissedPurgesTest {
     }
 
     @Test
+    void aNodeThatLosesItsRingBeforeTheVoteAdoptsNothing() {
+        fallBehindAsOneWaySender();
+        east.rings.stand(Standing.CONFLICT);
+
+        east.answer(Request.AskLag.class, new Lag(0, 0));
+
+        assertEquals(0, east.host.purgedMillis);
+    }
+
+    @Test
     void aFailedVoteOnTheNewIdIsReportedUntilOnePasses() {
         fallBehindAsOneWaySender();
         east.voteFailure = Optional.of(new IllegalStateException("the disk is full"));
