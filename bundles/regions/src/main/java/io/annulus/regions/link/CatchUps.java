@@ -5,10 +5,10 @@ import io.annulus.api.Receipt;
 import io.annulus.api.UnavailableException;
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.Completion;
+import io.annulus.regions.local.LocalRing;
 import io.annulus.regions.local.Roll;
 import io.annulus.regions.message.Reply.Lag;
 import io.annulus.regions.message.Request;
-import io.annulus.support.peer.Peers;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +28,7 @@ public final class CatchUps {
 
     private record Waiter(long sinceNanos, long timeoutMillis, Completion<Boolean> completion) {}
 
-    private final Peers peers;
+    private final LocalRing local;
     private final Channel channel;
     private final Roll roll;
     private final Function<String, Optional<String>> missed;
@@ -43,7 +43,7 @@ public final class CatchUps {
      * @param intactMillis for how long this region has certainly not been restored, nor has its link changed
      */
     public CatchUps(
-            Peers peers,
+            LocalRing local,
             Channel channel,
             Roll roll,
             Function<String, Optional<String>> missed,
@@ -53,12 +53,12 @@ public final class CatchUps {
         this.roll = roll;
         this.question = question;
         this.intactMillis = intactMillis;
-        this.peers = peers;
+        this.local = local;
         this.channel = channel;
     }
 
     public void await(long timeoutMillis, Completion<Boolean> completion) {
-        await(peers.now(), timeoutMillis, completion);
+        await(local.now(), timeoutMillis, completion);
     }
 
     /**
@@ -68,7 +68,7 @@ public final class CatchUps {
      */
     public void reach(long ageMillis, Consumer<Optional<String>> receiver) {
         await(
-                peers.now() - TimeUnit.MILLISECONDS.toNanos(ageMillis),
+                local.now() - TimeUnit.MILLISECONDS.toNanos(ageMillis),
                 REACH_MILLIS,
                 Completion.of(
                         done -> receiver.accept(Optional.empty()), failure -> receiver.accept(Optional.of(obstacle))));
@@ -83,7 +83,7 @@ public final class CatchUps {
             return;
         }
         Waiter waiter = new Waiter(sinceNanos, timeoutMillis, completion);
-        waiting.put(waiter, peers.after(timeoutMillis, () -> fail(waiter)));
+        waiting.put(waiter, local.after(timeoutMillis, () -> fail(waiter)));
         tick();
     }
 
@@ -92,7 +92,7 @@ public final class CatchUps {
         if (isAsking || waiting.isEmpty()) {
             return;
         }
-        long askedNanos = peers.now();
+        long askedNanos = local.now();
         isAsking = true;
         channel.ask(question, reply -> {
             if (reply instanceof Lag lag && !reached(askedNanos, lag).isEmpty()) {
@@ -108,6 +108,10 @@ public final class CatchUps {
     }
 
     private void complete(long askedNanos, Lag lag) {
+        if (local.obstacle().isPresent()) {
+            obstacle = local.obstacle().get();
+            return;
+        }
         String keyspace = question.keyspace();
         boolean isAnyIdEnough = question.isForPurge() && lag.millis() < intactMillis.getAsLong() - NOTICE_MILLIS;
         if (!isAnyIdEnough && !lag.holdsUnder(roll.idOf(channel.link()))) {

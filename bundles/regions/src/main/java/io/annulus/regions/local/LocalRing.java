@@ -39,6 +39,13 @@ public record LocalRing(NodeRuntime runtime, Messenger messenger, Membership mem
         return state.ring().filter(ring -> state.standing() != Standing.CONFLICT && ring.owningMembers() > 0);
     }
 
+    /** Why this node cannot speak for its region. */
+    public Optional<String> obstacle() {
+        return ring().isPresent()
+                ? Optional.empty()
+                : Optional.of(self() + " has no usable ring; run kv:doctor on that node");
+    }
+
     public Standing standing() {
         return rings.state().standing();
     }
@@ -47,8 +54,9 @@ public record LocalRing(NodeRuntime runtime, Messenger messenger, Membership mem
         return ring().map(Ring::epoch).orElse(0L);
     }
 
+    /** Like the {@linkplain #agreed agreed values}, it holds during a conflict. A lower level would switch off the checks of the higher ones. */
     public int featureLevel() {
-        return ring().map(Ring::featureLevel).orElse(FeatureLevel.FIRST);
+        return rings.state().ring().map(Ring::featureLevel).orElse(FeatureLevel.FIRST);
     }
 
     public List<RingMember> members() {

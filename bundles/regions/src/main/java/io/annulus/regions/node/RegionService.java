@@ -275,6 +275,9 @@ final class RegionService implements Regions {
     }
 
     private void requireThirdLevel(String what) {
+        local.obstacle().ifPresent(why -> {
+            throw new IllegalStateException(what + " is refused: " + why + ". Nothing was changed.");
+        });
         if (local.featureLevel() < FeatureLevel.THIRD) {
             throw new IllegalStateException(what
                     + " needs feature level 3. Nothing was changed. Upgrade every node, then run kv:upgrade --commit.");

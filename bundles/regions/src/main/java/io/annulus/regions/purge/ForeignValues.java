@@ -115,7 +115,7 @@ public final class ForeignValues {
             }
         }
         open.then(() -> {
-            if (changes.isEmpty()) {
+            if (changes.isEmpty() || local.ring().isEmpty()) {
                 isStepping = false;
             } else {
                 local.vote(ring -> changed(ring.agreed(), seen, changes), () -> isStepping = false);

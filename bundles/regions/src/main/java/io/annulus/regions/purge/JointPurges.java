@@ -55,6 +55,10 @@ public final class JointPurges {
         String name = keyspace.settings().name();
         long keepMillis = host.keepMillis();
         Links all = agreedLinks();
+        if (local.obstacle().isPresent()) {
+            receiver.accept(local.obstacle());
+            return;
+        }
         if (local.featureLevel() < FeatureLevel.THIRD) {
             receiver.accept(Optional.of(unrecordedIn(all.name())));
             return;

@@ -1,6 +1,7 @@
 package io.annulus.regions.purge;
 
 import io.annulus.api.admin.FeatureLevel;
+import io.annulus.api.ring.Ring;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.SystemStore;
 import io.annulus.regions.link.CatchUps;
@@ -30,6 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -65,7 +67,7 @@ public final class MissedPurges {
     /** By keyspace, the restore to whose data those two times refer. */
     private final Map<String, Optional<RestoredData>> restores = new HashMap<>();
 
-    /** By keyspace, why the last vote on its new id has failed. */
+    /** By keyspace, why the last vote before the adoption of a time has failed. */
     private final Map<String, String> failedVotes = new HashMap<>();
 
     private final Set<String> running = new HashSet<>();
@@ -96,9 +98,11 @@ public final class MissedPurges {
         return host.keyspace(name)
                 .filter(keyspace ->
                         isBehind(keyspace) && SenderHistories.hasIds(local.agreed(), local.featureLevel(), name))
-                .map(any -> "keyspace '" + name
-                        + "' is not purged until all members have recorded that it has caught up with region "
-                        + region() + "; " + failedVotes.getOrDefault(name, "start or remove those that are down"));
+                .map(any -> failedVotes.getOrDefault(
+                        name,
+                        "keyspace '" + name
+                                + "' is not purged until all members have recorded that it has caught up with region "
+                                + region() + "; start or remove those that are down"));
     }
 
     /** Whether the other region has said how far it has purged, and this one is not behind that. */
@@ -142,8 +146,12 @@ public final class MissedPurges {
                 .flatMap(name -> (hasWaited(name) ? obstacle(name) : strayCopy(name)).stream())
                 .findFirst()
                 .or(() -> channel.link().received().stream()
-                        .filter(name -> failedVotes.containsKey(name)
-                                || hasWaited(name) && !local.members().stream().allMatch(local::isReachable))
+                        .filter(failedVotes::containsKey)
+                        .map(failedVotes::get)
+                        .findFirst())
+                .or(() -> channel.link().received().stream()
+                        .filter(name ->
+                                hasWaited(name) && !local.members().stream().allMatch(local::isReachable))
                         .flatMap(name -> purgeObstacle(name).stream())
                         .findFirst());
     }
@@ -161,9 +169,11 @@ public final class MissedPurges {
                             && (isBehind(keyspace)
                                     || isAccepted(name)
                                     || separatedMillis(name).isPresent()));
+            if (due.filter(this::isBehind).isEmpty()) {
+                failedVotes.remove(name);
+            }
             if (due.isEmpty()) {
                 dueNanos.remove(name);
-                failedVotes.remove(name);
                 continue;
             }
             dueNanos.putIfAbsent(name, steppedNanos);
@@ -172,6 +182,7 @@ public final class MissedPurges {
             if (canAdopt() && running.add(name)) {
                 due.get().confirmPurged(isKnown -> {
                     if (isKnown
+                            && local.ring().isPresent()
                             && (local.isFirstUp(local.members())
                                     || channel.pastOf(name)
                                             .filter(this::countsAssumed)
@@ -258,7 +269,7 @@ public final class MissedPurges {
                 ended.run();
             }
         });
-        // A node without a ring sees no links, so it has skipped the votes that must come first.
+        // The time would outlast a conflict, and the votes before it may be on the ring that is given up.
         Runnable announce = () -> (local.ring().isPresent() ? store : ended).run();
         Provenance provenance =
                 channel.pastOf(name).map(KeyspacePast::provenance).orElse(Provenance.NONE);
@@ -289,13 +300,7 @@ public final class MissedPurges {
         if (SenderHistories.lastOccasion(local.agreed(), region(), name).equals(Optional.of(occasion))) {
             confirm.run();
         } else {
-            local.rings()
-                    .agree(
-                            ring -> SenderHistories.gettingInStep(ring.agreed(), region(), name, occasion),
-                            Completion.of(ring -> confirm.run(), failure -> {
-                                failedVotes.put(name, "the vote failed: " + failure.getMessage());
-                                failed.run();
-                            }));
+            vote(name, ring -> SenderHistories.gettingInStep(ring.agreed(), region(), name, occasion), confirm, failed);
         }
     }
 
@@ -309,11 +314,22 @@ public final class MissedPurges {
         if (others.isEmpty()) {
             done.run();
         } else {
-            local.rings()
-                    .agree(
-                            ring -> ForeignMarks.marked(ring.agreed(), others, name, ring.epoch()),
-                            Completion.of(ring -> done.run(), stillDue -> failed.run()));
+            vote(name, ring -> ForeignMarks.marked(ring.agreed(), others, name, ring.epoch()), done, failed);
         }
+    }
+
+    private void vote(String name, Function<Ring, AgreedValues> change, Runnable done, Runnable failed) {
+        Consumer<Ring> passed = ring -> {
+            failedVotes.remove(name);
+            done.run();
+        };
+        local.rings().agree(change, Completion.of(passed, failure -> {
+            failedVotes.put(
+                    name,
+                    "the last vote to record that keyspace '" + name + "' has caught up with region " + region()
+                            + " failed (" + failure.getMessage() + "); run kv:doctor on " + local.self());
+            failed.run();
+        }));
     }
 
     /** While the time of purge is not past, as after a clock was set back, even new values would look old. */

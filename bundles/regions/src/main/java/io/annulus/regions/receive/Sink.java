@@ -71,6 +71,10 @@ public final class Sink {
                     "a record of keyspace '" + ship.keyspace() + "' arrived corrupt, or is of another mode"));
             return;
         }
+        if (local.obstacle().isPresent()) {
+            reply.accept(new Reply.Refused("the gateway " + local.obstacle().get()));
+            return;
+        }
         if (waitingBytes > MOST_WAITING_BYTES) {
             reply.accept(new Reply.Refused("the gateway " + local.self() + " is overloaded"));
             return;
@@ -127,9 +131,9 @@ public final class Sink {
 
         /** @param drained runs when no owner is awaited any more */
         void start(long deadlineNanos, Runnable drained, Consumer<Reply> reply) {
-            if (epoch == 0 || local.now() - deadlineNanos > 0) {
+            if (local.now() - deadlineNanos > 0) {
                 drained.run();
-                reply.accept(epoch == 0 ? new Reply.Refused("the gateway has no ring") : TOO_LATE);
+                reply.accept(TOO_LATE);
                 return;
             }
             String name = keyspace.settings().name();

@@ -113,6 +113,16 @@ class MissedPurgesTest {
     @Test
     void aNodeThatLosesItsRingDuringTheVoteAdoptsNothing() {
         fallBehindAsOneWaySender();
+        assertAdoptsNothingIfTheVoteEndsInAConflict();
+    }
+
+    @Test
+    void aNodeThatLosesItsRingWhileItMarksOtherSendersAdoptsNothing() {
+        fallBehindWithAnotherSender();
+        assertAdoptsNothingIfTheVoteEndsInAConflict();
+    }
+
+    private void assertAdoptsNothingIfTheVoteEndsInAConflict() {
         east.rings.listen(state -> {
             if (state.standing() != Standing.CONFLICT) {
                 east.rings.stand(Standing.CONFLICT);
@@ -148,6 +158,25 @@ class MissedPurgesTest {
 
         assertAdoptsAfterCatchingUp();
         assertEquals(Optional.empty(), missed.problem());
+    }
+
+    @Test
+    void aFailedVoteOnTheMarksOfOtherSendersIsReportedUntilAnotherMemberAdoptsTheTime() {
+        fallBehindWithAnotherSender();
+        east.voteFailure = Optional.of(new IllegalStateException("the disk is full"));
+        east.answer(Request.AskLag.class, new Lag(0, 0));
+        east.seconds(2);
+        TestRegion.assertHas(missed.problem().orElse(""), "the disk is full");
+
+        east.host.purgedMillis = THEIRS;
+        east.seconds(2);
+        assertEquals(Optional.empty(), missed.problem());
+    }
+
+    private void fallBehindWithAnotherSender() {
+        fallBehind(RegionLink.Direction.RECEIVE);
+        east.addLink("north", RegionLink.Direction.RECEIVE);
+        agree("old-data/west/carts", 5);
     }
 
     private void fallBehindAsOneWaySender() {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.fail;
 
 import io.annulus.api.message.ForgetRequest.Tombstone;
 import io.annulus.api.region.RegionLink;
+import io.annulus.api.ring.RingState.Standing;
 import io.annulus.regions.TestHost;
 import io.annulus.regions.TestRegion;
 import io.annulus.regions.message.Reply;
@@ -40,6 +41,16 @@ class PurgeLeaderTest {
         confirm();
         agree(1L);
         assertEquals(Collections.nCopies(2, new OtherRegions.Agreed(List.of(second), "")), results);
+    }
+
+    @Test
+    void aLeaderWhoseRingConflictsStoresNoTimeAndSaysWhy() {
+        confirm();
+        east.rings.stand(Standing.CONFLICT);
+        agree(1L);
+        assertEquals(List.of(), results.get(0).tombstones());
+        TestRegion.assertHas(results.get(0).problem(), "has no usable ring");
+        assertEquals(0, east.west.asked.size());
     }
 
     @Test

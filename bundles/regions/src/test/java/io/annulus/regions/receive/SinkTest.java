@@ -8,6 +8,7 @@ import io.annulus.api.cluster.MemberStatus;
 import io.annulus.api.cluster.NodeId;
 import io.annulus.api.region.RegionLink;
 import io.annulus.api.ring.RingMember;
+import io.annulus.api.ring.RingState.Standing;
 import io.annulus.api.storage.Entry;
 import io.annulus.regions.TestRegion;
 import io.annulus.regions.message.RegionMessages;
@@ -49,6 +50,16 @@ class SinkTest {
         assertEquals(List.of(), replies);
         east.seconds(6);
         assertEquals(List.of(TestRegion.DONE), replies);
+    }
+
+    @Test
+    void aGatewayWhoseRingConflictsChecksAndStoresNothing() {
+        east.rings.change(ring -> ring.agreeing(ring.agreed().with("sender-history/carts/west", "awaited")));
+        east.rings.stand(Standing.CONFLICT);
+        ship(east.entry("a"));
+
+        assertRefused("has no usable ring");
+        assertEquals(List.of(), stored());
     }
 
     @Test
