@@ -27,6 +27,12 @@ public interface ConfirmedTime {
     /** The ring has agreed that this is the time now. */
     void confirm(long millis);
 
+    /** A time in doubt does not count as confirmed, but is still carried. */
+    void setDoubted(boolean isDoubted);
+
+    /** Whether the time is confirmed, or would be without the {@linkplain #setDoubted doubt}. */
+    boolean isHeld();
+
     /** Whether this node is the only voter of its ring, so that its own clock is the ring's time. */
     void setSoleVoter(boolean isSole);
 

@@ -36,6 +36,14 @@ record TrustedTime(HybridClock clock) implements ConfirmedTime {
     public void confirm(long millis) {}
 
     @Override
+    public void setDoubted(boolean isDoubted) {}
+
+    @Override
+    public boolean isHeld() {
+        return isConfirmed();
+    }
+
+    @Override
     public void setSoleVoter(boolean isSole) {}
 
     @Override

@@ -112,7 +112,7 @@ final class TimePoll {
 
     /** Adds the confirmed time to a reply, if there is one and all nodes can read it. */
     Message completed(ClockReply reply) {
-        return sharesTime && time.isConfirmed()
+        return sharesTime && time.isHeld()
                 ? new ConfirmedClockReply(reply.requestId(), reply.millis(), reply.trusted(), time.millis())
                 : reply;
     }
@@ -204,6 +204,11 @@ final class TimePoll {
                 Majority.isReached(replied, voters.size()) ? OptionalLong.of(sinceMillis) : OptionalLong.empty();
         boolean isComplete = replied == voters.size() || uptimeMillis() - sinceMillis >= PATIENCE_MILLIS;
         vote().decide(ownReading(), readings(), isComplete).ifPresent(time::confirm);
+        if (vote().isPlausible(ownReading(), readings())) {
+            time.setDoubted(false);
+        } else if (replied == voters.size() && time.isHeld()) {
+            time.setDoubted(true);
+        }
     }
 
     /** After a step of the wall clock all replies are outdated, because the machine may have been suspended since. */
@@ -221,7 +226,7 @@ final class TimePoll {
         return new Reading(
                 isVoter(self),
                 new Time(runtime.time().wallMillis(), 0),
-                time.isConfirmed() ? Optional.of(new Time(time.millis(), 0)) : Optional.empty());
+                time.isHeld() ? Optional.of(new Time(time.millis(), 0)) : Optional.empty());
     }
 
     private List<Reading> readings() {

@@ -4,6 +4,7 @@ import io.annulus.support.peer.Majority;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -56,8 +57,19 @@ record TimeVote(int voters, long toleranceMillis, boolean sharesTimes) {
                 .map(Time::millis);
     }
 
+    /** Whether a voter's clock is near this node's confirmed time. A single voter refutes no time, or one wrong clock would be enough. */
+    boolean isPlausible(Reading own, List<Reading> others) {
+        Predicate<Time> isShown = held -> Stream.concat(Stream.of(own), others.stream())
+                .anyMatch(node -> node.isVoter && areWithin(MOST_SPREAD * toleranceMillis, held, node.clock));
+        return voters == 1 || own.confirmed.filter(isShown).isPresent();
+    }
+
     boolean agree(Time one, Time other) {
-        return Math.abs(one.millis - other.millis) <= toleranceMillis + one.errorMillis + other.errorMillis;
+        return areWithin(toleranceMillis, one, other);
+    }
+
+    private static boolean areWithin(long millis, Time one, Time other) {
+        return Math.abs(one.millis - other.millis) <= millis + one.errorMillis + other.errorMillis;
     }
 
     private boolean objects(Reading node, Time proposed) {

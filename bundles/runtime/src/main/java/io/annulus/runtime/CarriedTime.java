@@ -19,6 +19,7 @@ final class CarriedTime implements ConfirmedTime {
     private long wallAheadMillis;
 
     private boolean wasConfirmed;
+    private boolean isDoubted;
     private boolean isSoleVoter;
 
     CarriedTime(TimeSource time, HybridClock clock, long toleranceMillis) {
@@ -28,9 +29,14 @@ final class CarriedTime implements ConfirmedTime {
         this.baseNanos = time.nanos();
     }
 
-    /** A wall clock that leaps ahead may mean that the machine was suspended, which the monotonic clock does not count. */
     @Override
     public boolean isConfirmed() {
+        return isHeld() && !isDoubted;
+    }
+
+    /** A wall clock that leaps ahead may mean that the machine was suspended, which the monotonic clock does not count. */
+    @Override
+    public boolean isHeld() {
         long aheadMillis = time.wallMillis() - carriedMillis();
         boolean agrees = Math.abs(aheadMillis) <= toleranceMillis;
         wallAheadMillis = agrees ? 0 : Math.min(wallAheadMillis, aheadMillis);
@@ -66,6 +72,11 @@ final class CarriedTime implements ConfirmedTime {
         baseMillis = millis;
         baseNanos = time.nanos();
         wallAheadMillis = time.wallMillis() - millis;
+    }
+
+    @Override
+    public void setDoubted(boolean isDoubted) {
+        this.isDoubted = isDoubted;
     }
 
     @Override

@@ -253,6 +253,64 @@ class ExpiryUnderWrongClocksTest {
         store.all().forEach(node -> assertEquals(3 * HOUR - 10_000, remainingMillis(node), 1_000));
     }
 
+    /** All clocks were two hours behind, and are set by hand to within a minute. */
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3})
+    void aTimeThatNoClockShowsAnyMoreGivesNoValueItsExpiry(int nodes) {
+        start("causal", nodes, StoreKind.MAP);
+        store.all().forEach(node -> store.node(node).skewWall(Duration.ofHours(-2)));
+        store.seconds(7);
+        store.all().forEach(node -> {
+            store.node(node).skewWall(Duration.ofSeconds(20L * node));
+            store.seconds(5);
+        });
+
+        store.all().forEach(node -> assertRefused(store.keyspace(node).put(key(2), KEY, FOR_AN_HOUR)));
+        assertTrue(store.annulus(1).diagnose().toString().contains("clock"));
+
+        store.all().forEach(node -> store.node(node).skewWall(Duration.ZERO));
+        store.seconds(5);
+        store.all().forEach(node -> assertEquals(List.of("a"), read(node)));
+    }
+
+    @Test
+    void oneClockThatReturnsNearTheConfirmedTimeRestoresItForAll() {
+        start("causal", 3, StoreKind.MAP);
+        store.all().forEach(node -> store.node(node).skewWall(Duration.ofHours(-node)));
+        store.seconds(5);
+        assertRefused(store.keyspace(1).get(KEY));
+
+        store.node(3).skewWall(Duration.ofSeconds(-2));
+        store.seconds(5);
+
+        store.all().forEach(node -> assertEquals(HOUR - 15_000, remainingMillis(node), 3_000));
+    }
+
+    @Test
+    void aClientThatStillShowsTheTimeDoesNotConfirmItForTheVoters() {
+        start("causal", 2, StoreKind.MAP);
+        store.add();
+        store.seconds(5);
+        store.node(1).skewWall(Duration.ofHours(-1));
+        store.node(2).skewWall(Duration.ofHours(-2));
+        store.seconds(5);
+
+        for (int attempt = 0; attempt < 10; attempt++) {
+            assertRefused(store.keyspace(1).put(KEY, KEY, FOR_AN_HOUR));
+        }
+    }
+
+    @Test
+    void aSilentVoterMayStillShowTheConfirmedTime() {
+        start("causal", 3, StoreKind.MAP);
+        store.isolate(3);
+        store.node(1).skewWall(Duration.ofHours(-1));
+        store.node(2).skewWall(Duration.ofHours(-2));
+        store.seconds(10);
+
+        assertEquals(HOUR - 13_000, remainingMillis(1), 1_000);
+    }
+
     private void start(String mode, int nodes, StoreKind kind) {
         store = SimulatedRing.of(nodes)
                 .storage(kind::useIn)
