@@ -205,21 +205,23 @@ final class ClockWatch {
         long offset = clock.offsetMillis();
         String differs =
                 "the clock of this machine is " + Math.abs(offset) + " ms " + (offset > 0 ? "behind" : "ahead of");
+        String noTime = clock.confirmed().isConfirmed()
+                ? ""
+                : ". Until most voters agree, this node has no confirmed time and refuses values that expire";
         if (offset != 0 && clock.jumpMillis() == 0 && !clock.confirmed().isConfirmed()) {
-            return Optional.of(
-                    differs
-                            + " the clocks of the reachable nodes, which are too few to tell which is wrong; check them against"
-                            + " another machine. Until most voters agree, this node has no confirmed time and refuses values that expire");
+            return Optional.of(differs
+                    + " the clocks of the reachable nodes, which are too few to tell which is wrong; check them against"
+                    + " another machine" + noTime);
         }
         if (isContradicted()) {
             return Optional.of(
                     differs + " the clocks of most other nodes; correct it. Until then, other nodes assign the"
-                            + " timestamps of this node's last-write-wins writes");
+                            + " timestamps of this node's last-write-wins writes" + noTime);
         }
         if (clock.jumpMillis() != 0) {
             return Optional.of("the clock of this machine has jumped by " + clock.jumpMillis()
                     + " ms, and the other nodes do not confirm the new time; correct this clock or theirs, and start or"
-                    + " remove members that are down. Timestamps ignore the jump");
+                    + " remove members that are down. Timestamps ignore the jump" + noTime);
         }
         return offset != 0 && isOneAgainstOne
                 ? Optional.of(

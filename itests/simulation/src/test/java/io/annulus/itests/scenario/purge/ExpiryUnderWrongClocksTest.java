@@ -266,7 +266,7 @@ class ExpiryUnderWrongClocksTest {
         });
 
         store.all().forEach(node -> assertRefused(store.keyspace(node).put(key(2), KEY, FOR_AN_HOUR)));
-        assertTrue(store.annulus(1).diagnose().toString().contains("clock"));
+        assertTrue(reportsNoTime(1));
 
         store.all().forEach(node -> store.node(node).skewWall(Duration.ZERO));
         store.seconds(5);
