@@ -75,7 +75,7 @@ class RegionWireTest {
         Request.Hello hello = (Request.Hello) request("hello");
         assertEquals(List.of("send", "both"), List.of(hello.directionOf("agreed"), hello.directionOf("carts")));
         assertEquals(
-                new Request.Proposed("carts", 1700000010504L, "mode causal", 0),
+                new Request.Proposed("carts", 1700000010504L, "mode causal", 0, 0),
                 hello.keyspaces().get(1));
         Welcome welcome = (Welcome) reply("hello");
         Map<String, KeyspacePast> pasts =
@@ -89,7 +89,8 @@ class RegionWireTest {
                         pasts,
                         welcome.refusals(),
                         3,
-                        false),
+                        false,
+                        0),
                 welcome);
     }
 
@@ -132,7 +133,7 @@ class RegionWireTest {
     void theShorterFormsOfTheSecondReleaseAreRead() {
         Map<String, KeyspacePast> pasts = Map.of("agreed", KeyspacePast.UNKNOWN);
         assertEquals(
-                new Welcome(-3453157788292078389L, 1700000006362L, -3181773305411483595L, pasts, Map.of(), 2, true),
+                new Welcome(-3453157788292078389L, 1700000006362L, -3181773305411483595L, pasts, Map.of(), 2, true, 0),
                 reply("old-hello"));
         assertEquals(new Lag(996, 0), reply("old-lag"));
         NodeStatus status = new NodeStatus(LinkStatus.State.UP, 996, 29895, 1700000004763L, 923, "");

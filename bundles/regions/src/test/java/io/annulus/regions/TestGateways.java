@@ -31,6 +31,7 @@ public final class TestGateways implements LinkNetwork {
     public Map<String, String> refusals = Map.of();
     public UnaryOperator<RegionReply> welcome = UnaryOperator.identity();
     public long linkId = 77;
+    public long linkVersion;
     public long skewMillis;
     public boolean isSilent;
     public Client client;
@@ -70,7 +71,14 @@ public final class TestGateways implements LinkNetwork {
             Request request = RegionMessages.decode(wire);
             if (request instanceof Request.Hello) {
                 Reply reply = new Welcome(
-                        42, local.wallMillis() + skewMillis, linkId, Map.of("carts", past), refusals, 3, false);
+                        42,
+                        local.wallMillis() + skewMillis,
+                        linkId,
+                        Map.of("carts", past),
+                        refusals,
+                        3,
+                        false,
+                        linkVersion);
                 deliver(welcome.apply(RegionMessages.encode(wire, reply)).withId(wire.requestId()));
             } else {
                 asked.add(new Asked(request, reply -> deliver(RegionMessages.encode(wire, reply))));

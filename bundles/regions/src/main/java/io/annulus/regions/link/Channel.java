@@ -181,6 +181,11 @@ public final class Channel {
         return welcome.map(Welcome::linkId).orElse(0L);
     }
 
+    /** The {@linkplain FirstReports#versionOf version} of the other region's link; 0 while it is not up, or does not say. */
+    public long remoteVersion() {
+        return welcome.map(Welcome::linkVersion).orElse(0L);
+    }
+
     /** The wall time up to which the other region has purged a keyspace; 0 if it has not, or does not say. */
     public long purgedMillis(String keyspace) {
         return pastOf(keyspace).map(KeyspacePast::purgedMillis).orElse(0L);

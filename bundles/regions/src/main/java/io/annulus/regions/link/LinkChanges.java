@@ -63,6 +63,11 @@ public final class LinkChanges {
         return Math.max(Generation.of(agreed, keyspace).millis(), number(agreed, EMPTY + keyspace));
     }
 
+    /** Changes whenever a keyspace is truncated or found empty, even if the clock has gone back. */
+    static String emptinessId(AgreedValues agreed, String keyspace) {
+        return Generation.of(agreed, keyspace).epoch() + "/" + number(agreed, EMPTY + keyspace);
+    }
+
     /** When a keyspace was last detached from a region, or 0. */
     public static long detachedMillis(AgreedValues agreed, String region, String keyspace) {
         return number(agreed, DETACHED + region + "/" + keyspace);
@@ -113,9 +118,9 @@ public final class LinkChanges {
                 agreed = isHome ? Homes.withId(agreed, keyspace, newId) : agreed;
             }
         }
-        return old.map(known -> new Link(link, known.id(), known.syncs() + 1, known.isPaused()))
-                .orElse(new Link(link, newId, 0, false))
-                .addTo(agreed, addition.ownName());
+        Link next = old.map(known -> new Link(link, known.id(), known.syncs() + 1, known.isPaused()))
+                .orElse(new Link(link, newId, 0, false));
+        return FirstReports.awaiting(next.addTo(agreed, addition.ownName()), link.keyspaces());
     }
 
     /** The keyspaces that cannot become copies because they were written to right after their truncation. */

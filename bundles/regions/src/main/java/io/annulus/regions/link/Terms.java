@@ -24,11 +24,13 @@ public record Terms(LocalRing local, RegionHost host) {
                             name,
                             emptyMillis,
                             describe(found),
-                            SenderHistories.id(local.agreed(), local.featureLevel(), link, found.settings()))));
+                            SenderHistories.id(local.agreed(), local.featureLevel(), link, found.settings()),
+                            found.announcedPurgeMillis())));
         }
         Map<String, String> directions = new TreeMap<>();
         link.settings().keyspaceDirections().forEach((name, direction) -> directions.put(name, direction.text()));
-        return new Request.Hello(link.settings().direction().text(), directions, keyspaces);
+        return new Request.Hello(
+                link.settings().direction().text(), directions, keyspaces, FirstReports.versionOf(link));
     }
 
     /** Why a gateway takes nothing at all from the sender of a greeting. */

@@ -32,7 +32,7 @@ public final class RegionMessages {
     /** In place of the hash of a shipped record. */
     private static final long FROM_BACKLOG = 1;
 
-    private static final Pattern HISTORY_ID = Pattern.compile("[0-9a-f]{1,16}");
+    private static final Pattern HEX_NUMBER = Pattern.compile("[0-9a-f]{1,16}");
 
     /** The note of a shipment that every owner must store. */
     private static final String TO_ALL = "all";
@@ -155,17 +155,22 @@ public final class RegionMessages {
                 0, kind, ticket, subject, note, LongStream.of(numbers).boxed().toList(), items);
     }
 
-    /** The subject has the ids of the keyspaces' histories in their order, unless all are 0. Earlier releases ignore it. */
+    /**
+     * The ticket is the link's version. The subject has the id of each keyspace's history and its time of purge, unless all are 0. Earlier releases
+     * ignore both.
+     */
     private static RegionRequest wire(Request.Hello hello) {
         StringBuilder note = new StringBuilder(hello.direction());
         hello.keyspaceDirections().forEach((name, direction) -> note.append(" " + name + "=" + direction));
         List<Item> items = map(
                 hello.keyspaces(),
                 each -> new Item(Utf8.bytes(each.name()), each.emptyMillis(), Utf8.bytes(each.terms())));
-        String ids = hello.keyspaces().stream().allMatch(each -> each.historyId() == 0)
-                ? ""
-                : String.join(" ", map(hello.keyspaces(), each -> Long.toHexString(each.historyId())));
-        return wire(Kind.HELLO, 0, ids, note.toString(), items);
+        List<Long> pasts = hello.keyspaces().stream()
+                .flatMap(each -> Stream.of(each.historyId(), each.purgedMillis()))
+                .toList();
+        String subject =
+                pasts.stream().allMatch(number -> number == 0) ? "" : String.join(" ", map(pasts, Long::toHexString));
+        return wire(Kind.HELLO, hello.linkVersion(), subject, note.toString(), items);
     }
 
     private static Request hello(RegionRequest wire) {
@@ -175,15 +180,15 @@ public final class RegionMessages {
                 .map(word -> word.split("=", 2))
                 .filter(pair -> pair.length == 2)
                 .forEach(pair -> directions.putIfAbsent(pair[0], pair[1]));
-        Iterator<Long> ids = Stream.of(wire.subject().split(" "))
-                .map(word -> HISTORY_ID.matcher(word).matches() ? Long.parseUnsignedLong(word, 16) : 0)
+        Iterator<Long> pasts = Stream.of(wire.subject().split(" "))
+                .map(word -> HEX_NUMBER.matcher(word).matches() ? Long.parseUnsignedLong(word, 16) : 0)
                 .iterator();
         List<Request.Proposed> keyspaces = new ArrayList<>();
         for (Item item : wire.items()) {
-            keyspaces.add(
-                    new Request.Proposed(Utf8.text(item.key()), item.hash(), Utf8.text(item.record()), orZero(ids)));
+            keyspaces.add(new Request.Proposed(
+                    Utf8.text(item.key()), item.hash(), Utf8.text(item.record()), orZero(pasts), orZero(pasts)));
         }
-        return new Request.Hello(words[0], directions, keyspaces);
+        return new Request.Hello(words[0], directions, keyspaces, wire.ticket());
     }
 
     private static RegionRequest wire(Kind kind, long ticket, Request.Candidates asked) {
@@ -272,7 +277,7 @@ public final class RegionMessages {
         return new Reply.Refused(why);
     }
 
-    /** The pasts follow in the order of the greeting, and then the feature level. The items are refusals and provenances. */
+    /** The pasts follow in the order of the greeting, then the feature level and the link's version. The items are refusals and provenances. */
     private static RegionReply wire(RegionRequest hello, Reply.Welcome welcome) {
         List<Long> numbers = new ArrayList<>(List.of(welcome.ticket(), welcome.wallMillis(), welcome.linkId()));
         List<Item> items = new ArrayList<>();
@@ -291,6 +296,9 @@ public final class RegionMessages {
             }
         }
         numbers.add(welcome.featureLevel());
+        if (welcome.linkVersion() != 0) {
+            numbers.add(welcome.linkVersion());
+        }
         return new RegionReply(0, Status.DONE, "", numbers, items);
     }
 
@@ -311,7 +319,8 @@ public final class RegionMessages {
         items.forEach((name, item) -> refusals.put(name, Utf8.text(item.record())));
         boolean isSecondRelease = !rest.hasNext();
         long level = isSecondRelease ? FeatureLevel.SECOND : rest.next();
-        return new Reply.Welcome(all.get(0), all.get(1), all.get(2), pasts, refusals, level, isSecondRelease);
+        return new Reply.Welcome(
+                all.get(0), all.get(1), all.get(2), pasts, refusals, level, isSecondRelease, orZero(rest));
     }
 
     private static RegionReply wire(Reply.Progress progress) {

@@ -38,6 +38,7 @@ public sealed interface Reply {
      * @param pasts for each keyspace of the greeting
      * @param refusals by keyspace, why the gateway does not share it
      * @param isSecondRelease whether the gateway runs the second release, which reports no pasts and has feature level 2
+     * @param linkVersion see {@code FirstReports.versionOf}
      */
     record Welcome(
             long ticket,
@@ -46,7 +47,8 @@ public sealed interface Reply {
             Map<String, KeyspacePast> pasts,
             Map<String, String> refusals,
             long featureLevel,
-            boolean isSecondRelease)
+            boolean isSecondRelease,
+            long linkVersion)
             implements Reply {}
 
     /** The indices of the offered records that must be sent. */

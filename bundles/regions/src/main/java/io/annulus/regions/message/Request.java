@@ -19,8 +19,9 @@ public sealed interface Request {
      * @param emptyMillis when it was last known to be empty, or 0
      * @param terms its mode and merge function, which must be the same in both regions
      * @param historyId see {@code SenderHistories.id}
+     * @param purgedMillis the time of purge, as far as the greeting node knows
      */
-    record Proposed(String name, long emptyMillis, String terms, long historyId) {}
+    record Proposed(String name, long emptyMillis, String terms, long historyId, long purgedMillis) {}
 
     /**
      * The tombstones of a round of purge.
@@ -45,8 +46,12 @@ public sealed interface Request {
         String wireName();
     }
 
-    /** Opens a connection and keeps it alive. The directions are the sender's, as text. The reply is {@link Reply.Welcome}. */
-    record Hello(String direction, Map<String, String> keyspaceDirections, List<Proposed> keyspaces)
+    /**
+     * Opens a connection and keeps it alive. The directions are the sender's, as text. The reply is {@link Reply.Welcome}.
+     *
+     * @param linkVersion see {@code FirstReports.versionOf}
+     */
+    record Hello(String direction, Map<String, String> keyspaceDirections, List<Proposed> keyspaces, long linkVersion)
             implements Request {
         public String directionOf(String keyspace) {
             return keyspaceDirections.getOrDefault(keyspace, direction);

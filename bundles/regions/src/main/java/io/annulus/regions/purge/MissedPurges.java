@@ -6,6 +6,7 @@ import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.SystemStore;
 import io.annulus.regions.link.CatchUps;
 import io.annulus.regions.link.Channel;
+import io.annulus.regions.link.FirstReports;
 import io.annulus.regions.link.ForeignMarks;
 import io.annulus.regions.link.Homes;
 import io.annulus.regions.link.LinkChanges;
@@ -54,6 +55,7 @@ public final class MissedPurges {
     private final SystemStore system;
     private final Channel channel;
     private final Surveys surveys;
+    private final ReportVotes reports;
 
     /** By keyspace, since when a step is due. */
     private final Map<String, Long> dueNanos = new HashMap<>();
@@ -79,6 +81,7 @@ public final class MissedPurges {
         this.system = system;
         this.channel = channel;
         this.surveys = surveys;
+        this.reports = new ReportVotes(local, channel);
         this.steppedNanos = local.now();
     }
 
@@ -162,6 +165,8 @@ public final class MissedPurges {
             return;
         }
         steppedNanos = local.now();
+        // On a link that also sends, a full sync can stand in for the emptiness.
+        reports.tick(name -> hasWaited(name) && !channel.link().sends(name));
         for (String name : channel.link().received()) {
             Optional<LinkedKeyspace> due = host.keyspace(name)
                     .filter(keyspace -> channel.isUp()
@@ -217,7 +222,7 @@ public final class MissedPurges {
      * holds for a time in the future, which a clock that was ahead has left behind.
      */
     private void noteEarlierPurges(String name) {
-        long ageMillis = local.wallMillis() - LinkChanges.emptyMillis(local.agreed(), name);
+        long ageMillis = local.wallMillis() - emptyMillis(name);
         if (ageMillis >= 0 && ageMillis < host.quietMillis() / 2) {
             checkedMillis.put(name, theirMillis(name));
         }
@@ -380,7 +385,14 @@ public final class MissedPurges {
     private boolean isClear(String name) {
         long checked = isSameData(local.agreed(), name) ? checkedMillis.getOrDefault(name, 0L) : 0;
         return LinkChanges.accepts(local.agreed(), region(), name, theirMillis(name)) && !isCopy(name)
-                || Math.max(LinkChanges.emptyMillis(local.agreed(), name), checked) >= theirMillis(name);
+                || Math.max(emptyMillis(name), checked) >= theirMillis(name);
+    }
+
+    /** When the keyspace was empty, or 0 if the other region may have purged without this one since, whatever the clocks say. */
+    private long emptyMillis(String name) {
+        boolean isOutdated = FirstReports.mayHavePurgedAlone(
+                local.agreed(), region(), name, channel.purgedMillis(name), channel.remoteVersion());
+        return isOutdated ? 0 : LinkChanges.emptyMillis(local.agreed(), name);
     }
 
     private boolean isAccepted(String name) {

@@ -4,6 +4,7 @@ import io.annulus.api.admin.FeatureLevel;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.Entry;
 import io.annulus.regions.link.Channel;
+import io.annulus.regions.link.FirstReports;
 import io.annulus.regions.link.Homes;
 import io.annulus.regions.link.SenderHistories;
 import io.annulus.regions.local.LocalRing;
@@ -57,7 +58,8 @@ public final class Admission {
                 keyspace.settings().linearizable() ? objectionOfCopy(region, name, entries) : Optional.empty();
         if (objection.isPresent()) {
             refused.accept(objection.get());
-        } else if (SenderHistories.isAwaited(local.agreed(), region, name)) {
+        } else if (SenderHistories.isAwaited(local.agreed(), region, name)
+                || FirstReports.isAwaited(local.agreed(), region, name)) {
             refused.accept("its ring is recording the new sender of keyspace '" + name
                     + "'; if that lasts, run kv:doctor there");
         } else {

@@ -3,6 +3,7 @@ package io.annulus.regions.receive;
 import io.annulus.api.region.RegionLink;
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.regions.LinkNetwork;
+import io.annulus.regions.link.FirstReports;
 import io.annulus.regions.link.ForeignMarks;
 import io.annulus.regions.link.Homes;
 import io.annulus.regions.link.RegionClocks;
@@ -25,6 +26,7 @@ import io.annulus.spi.region.RegionHost;
 import io.annulus.spi.region.RegionReply;
 import io.annulus.spi.region.RegionRequest;
 import io.annulus.spi.region.Separations;
+import io.annulus.spi.ring.AgreedValues;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -54,7 +56,7 @@ public final class Gateway implements LinkNetwork.Server {
     private final PurgeGuest purge;
     private final AtomicReference<Links> parsed = new AtomicReference<>(Links.NONE);
 
-    /** The regions whose histories the ring is being asked to record. */
+    /** The regions whose greetings the ring is being asked to record. */
     private final Set<String> recording = new HashSet<>();
 
     public Gateway(
@@ -173,26 +175,41 @@ public final class Gateway implements LinkNetwork.Server {
                         name,
                         shared(name).map(keyspace -> pastOf(link, keyspace)).orElse(KeyspacePast.UNKNOWN));
             }
-            recordHistories(hello);
+            recordGreeting(hello);
             greeted = Optional.of(link.settings());
             linkId = link.id();
             long ticket = local.now() + ticketBase;
             long millis = RegionClocks.millis(local.runtime().clock());
-            return new Reply.Welcome(ticket, millis, roll.idOf(link), pasts, refusals, local.featureLevel(), false);
+            return new Reply.Welcome(
+                    ticket,
+                    millis,
+                    roll.idOf(link),
+                    pasts,
+                    refusals,
+                    local.featureLevel(),
+                    false,
+                    FirstReports.versionOf(link));
         }
 
         /** If the vote fails, the next greeting starts another. */
-        private void recordHistories(Request.Hello hello) {
-            List<Request.Proposed> accepted = hello.keyspaces().stream()
-                    .filter(offered -> keyspaces.contains(offered.name()))
-                    .toList();
-            if (SenderHistories.greeted(local.agreed(), region, accepted).isPresent() && recording.add(region)) {
+        private void recordGreeting(Request.Hello hello) {
+            if (withGreeting(local.agreed(), hello).isPresent() && recording.add(region)) {
                 local.vote(
-                        ring -> SenderHistories.greeted(ring.agreed(), region, accepted)
+                        ring -> withGreeting(ring.agreed(), hello)
                                 .orElseThrow(
                                         () -> new IllegalStateException("Another gateway has recorded the greeting.")),
                         () -> recording.remove(region));
             }
+        }
+
+        /** Empty if there is nothing to record. */
+        private Optional<AgreedValues> withGreeting(AgreedValues before, Request.Hello hello) {
+            List<Request.Proposed> accepted = hello.keyspaces().stream()
+                    .filter(offered -> keyspaces.contains(offered.name()))
+                    .toList();
+            AgreedValues reported = FirstReports.greeted(before, region, hello.linkVersion(), accepted);
+            return SenderHistories.greeted(reported, region, accepted)
+                    .or(() -> Optional.of(reported).filter(after -> !after.equals(before)));
         }
 
         private KeyspacePast pastOf(Link link, LinkedKeyspace keyspace) {

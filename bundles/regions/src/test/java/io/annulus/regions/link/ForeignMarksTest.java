@@ -94,6 +94,6 @@ class ForeignMarksTest {
     }
 
     private static Optional<AgreedValues> greeted(AgreedValues agreed, String region, long id) {
-        return SenderHistories.greeted(agreed, region, List.of(new Request.Proposed("carts", 0, "", id)));
+        return SenderHistories.greeted(agreed, region, List.of(new Request.Proposed("carts", 0, "", id, 0)));
     }
 }

@@ -15,30 +15,33 @@ import org.junit.jupiter.api.Test;
 /** What the recorded messages of {@code RegionWireTest} do not show. */
 class RegionMessagesTest {
     private final RegionRequest hello = RegionMessages.encode(
-            new Request.Hello("both", Map.of(), List.of(new Request.Proposed("carts", 0, "", 0))));
+            new Request.Hello("both", Map.of(), List.of(new Request.Proposed("carts", 0, "", 0, 0)), 0));
 
     @Test
     void theNumbersOfAWelcomeHaveAFixedOrderAndMoreMayFollow() {
-        List<Long> numbers = List.of(1L, 2L, 3L, 4L, 5L, 6L, 7L, 8L, 9L);
+        List<Long> numbers = List.of(1L, 2L, 3L, 4L, 5L, 6L, 7L, 8L, 9L, 10L);
         Reply welcome = new Welcome(
-                1, 2, 3, Map.of("carts", new KeyspacePast(4, 5, 6, 7, Provenance.NONE)), Map.of(), 8, false);
+                1, 2, 3, Map.of("carts", new KeyspacePast(4, 5, 6, 7, Provenance.NONE)), Map.of(), 8, false, 9);
         assertEquals(welcome, RegionMessages.decode(hello, RegionReply.done(numbers)));
-        assertEquals(RegionReply.done(numbers.subList(0, 8)), RegionMessages.encode(hello, welcome));
+        assertEquals(RegionReply.done(numbers.subList(0, 9)), RegionMessages.encode(hello, welcome));
     }
 
     @Test
-    void theIdsOfHistoriesTravelInTheSubjectOfAGreeting() {
+    void theIdsOfHistoriesAndTheTimesOfPurgeTravelInTheSubjectOfAGreeting() {
         Request greeting = new Request.Hello(
-                "send", Map.of(), List.of(new Request.Proposed("a", 1, "", 0), new Request.Proposed("b", 2, "", -3)));
+                "send",
+                Map.of(),
+                List.of(new Request.Proposed("a", 1, "", 0, 16), new Request.Proposed("b", 2, "", -3, 0)),
+                5);
         RegionRequest wire = RegionMessages.encode(greeting);
-        assertEquals("0 fffffffffffffffd", wire.subject());
+        assertEquals("0 10 fffffffffffffffd 0", wire.subject());
         assertEquals(greeting, RegionMessages.decode(wire));
     }
 
     @Test
     void aProvenanceTravelsBesideTheRefusalOfItsKeyspace() {
         KeyspacePast past = new KeyspacePast(4, 5, 6, 7, new Provenance(List.of("north", "south"), 9));
-        Reply welcome = new Welcome(1, 2, 3, Map.of("carts", past), Map.of("carts", "no"), 4, false);
+        Reply welcome = new Welcome(1, 2, 3, Map.of("carts", past), Map.of("carts", "no"), 4, false, 0);
         assertEquals(welcome, RegionMessages.decode(hello, RegionMessages.encode(hello, welcome)));
     }
 

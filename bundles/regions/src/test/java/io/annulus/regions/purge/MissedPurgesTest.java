@@ -40,6 +40,22 @@ class MissedPurgesTest {
     }
 
     @Test
+    void aFirstReportThatWasTooLowRisesUntilTheLinkChanges() {
+        fallBehind(RegionLink.Direction.RECEIVE);
+        east.west.linkVersion = 7;
+        agree("first-reports/carts", "0/5000 west=0:7");
+        agree("empty/carts", 5000);
+
+        east.west.linkVersion = 9;
+        east.seconds(3);
+        assertEquals(Optional.empty(), missed.obstacle("carts"));
+
+        east.west.past = new KeyspacePast(THEIRS + 1, 0, 0, THEIRS + 1, Provenance.NONE);
+        east.seconds(5);
+        TestRegion.assertHas(missed.obstacle("carts").orElse(""), "has deleted and purged without this region");
+    }
+
+    @Test
     void anAcceptanceEndsOnceItHasServed() {
         fallBehind(RegionLink.Direction.RECEIVE);
         agree("old-data/west/carts", 5);
@@ -199,8 +215,8 @@ class MissedPurgesTest {
         assertTrue(missed.knowsOfNone("carts"));
     }
 
-    private void agree(String name, long value) {
-        east.rings.change(ring -> ring.agreeing(ring.agreed().with(name, Long.toString(value))));
+    private void agree(String name, Object value) {
+        east.rings.change(ring -> ring.agreeing(ring.agreed().with(name, value.toString())));
         east.seconds(2);
     }
 
