@@ -102,12 +102,21 @@ public final class JointPurges {
             if (obstacle.isPresent()) {
                 receiver.accept(obstacle);
             } else {
-                keyspace.announcePurge(
-                        millis,
-                        isStored -> receiver.accept(
-                                Optional.of("too few of its members reply").filter(any -> !isStored)));
+                store(keyspace, millis, receiver);
             }
         });
+    }
+
+    /** Stores a time that has passed the {@link #check}, unless the ring has become unusable since. */
+    void store(LinkedKeyspace keyspace, long millis, Consumer<Optional<String>> receiver) {
+        if (local.obstacle().isPresent()) {
+            receiver.accept(local.obstacle());
+            return;
+        }
+        keyspace.announcePurge(
+                millis,
+                isStored -> receiver.accept(
+                        Optional.of("too few of its members reply").filter(any -> !isStored)));
     }
 
     /**

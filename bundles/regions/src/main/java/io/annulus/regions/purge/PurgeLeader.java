@@ -115,22 +115,19 @@ public final class PurgeLeader implements OtherRegions.Purge {
                         held -> inEachRegion(keyspace, purge, held, receiver)));
     }
 
-    /** A region that only receives stores the time before its sender does, or it would seem to have missed the purge. */
     private void prepare(
             LinkedKeyspace keyspace, OtherRegions.Agreed held, long millis, Consumer<OtherRegions.Agreed> receiver) {
-        String name = keyspace.settings().name();
-        Consumer<Optional<String>> next = obstacle -> obstacle.ifPresentOrElse(
-                why -> receiver.accept(new OtherRegions.Agreed(List.of(), why)),
-                () -> store(
-                        name,
-                        Math.min(millis, latestMillis(keyspace)),
-                        held,
-                        level -> store(name, millis, level, receiver)));
-        if (purges.agreedLinks().of(name).stream().anyMatch(link -> link.sends(name))) {
-            purges.check(keyspace, millis, next);
-        } else {
-            purges.prepare(keyspace, millis, next);
-        }
+        Runnable store = () -> store(
+                keyspace,
+                Math.min(millis, latestMillis(keyspace)),
+                held,
+                level -> store(keyspace, millis, level, receiver));
+        purges.check(keyspace, millis, unlessRefused(receiver, store));
+    }
+
+    private static Consumer<Optional<String>> unlessRefused(Consumer<OtherRegions.Agreed> refused, Runnable next) {
+        return obstacle ->
+                obstacle.ifPresentOrElse(why -> refused.accept(new OtherRegions.Agreed(List.of(), why)), next);
     }
 
     /**
@@ -145,19 +142,40 @@ public final class PurgeLeader implements OtherRegions.Purge {
                 .reduce(keyspace.announcedPurgeMillis(), Math::max);
     }
 
-    private void store(String keyspace, long millis, OtherRegions.Agreed held, Consumer<OtherRegions.Agreed> receiver) {
-        if (prepared.getOrDefault(keyspace, 0L) >= millis) {
+    private void store(
+            LinkedKeyspace keyspace, long millis, OtherRegions.Agreed held, Consumer<OtherRegions.Agreed> receiver) {
+        String name = keyspace.settings().name();
+        if (prepared.getOrDefault(name, 0L) >= millis) {
             receiver.accept(held);
             return;
         }
-        Step store = (channel, left, next) -> confirming(keyspace, OptionalLong.of(millis))
-                .run(channel, List.of(), reply -> next.accept(reply.problem().isEmpty() ? held : reply));
-        inEachRegion(keyspace, store, held, agreed -> {
+        Step store = (channel, left, next) -> {
+            Runnable there = () -> confirming(name, OptionalLong.of(millis))
+                    .run(
+                            channel,
+                            List.of(),
+                            reply -> next.accept(reply.problem().isEmpty() ? held : reply));
+            if (channel.link().sends(name)) {
+                there.run();
+            } else {
+                purges.store(keyspace, millis, unlessRefused(next, there));
+            }
+        };
+        List<Link> links =
+                PurgeOrder.of(name, purges.agreedLinks().of(name), (region, sender) -> follows(region, sender, name));
+        goOn(links.iterator(), store, held, agreed -> {
             if (agreed.problem().isEmpty()) {
-                prepared.put(keyspace, millis);
+                prepared.put(name, millis);
             }
             receiver.accept(agreed);
         });
+    }
+
+    private boolean follows(String region, String sender, String keyspace) {
+        return channels.apply(region)
+                .flatMap(channel -> channel.pastOf(keyspace))
+                .filter(past -> past.provenance().followed().contains(sender))
+                .isPresent();
     }
 
     private void inEachRegion(
