@@ -20,6 +20,7 @@ import io.annulus.support.loop.Backoff;
 import io.annulus.support.loop.MachineState;
 import io.annulus.support.peer.Calls;
 import io.annulus.support.peer.Peers;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +29,8 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import java.util.function.Predicate;
 
 /** This node's connection to one gateway of another region. It greets once a second, and moves on to the next gateway after a failure. Owned by the event loop. */
 public final class Channel {
@@ -38,6 +41,11 @@ public final class Channel {
 
     /** Patience grows after silence during a shipment, which may only be large for this link. */
     private static final Backoff SILENCE = new Backoff(PATIENCE_MILLIS, 80_000);
+
+    /** With the time between ticks, this keeps a survey within its two seconds. */
+    private static final long FRESH_ID_MILLIS = 1_800;
+
+    private record IdWait(long sinceNanos, LongConsumer receiver) {}
 
     enum State implements MachineState<State> {
         /** There is no connection. */
@@ -74,6 +82,10 @@ public final class Channel {
     private final String ownName;
     private final Calls<RegionReply> calls;
     private final int salt;
+
+    /** Bounded by the callers of a survey within {@link #FRESH_ID_MILLIS}. */
+    private final List<IdWait> idWaits = new ArrayList<>();
+
     private Link link;
     private List<Endpoint> gateways;
     private State state = State.CLOSED;
@@ -137,7 +149,10 @@ public final class Channel {
                 && gateways.size() > 1) {
             close(isRefused() ? State.TURNED_AWAY : State.CLOSED, isRefused() ? problem : "connecting");
         }
-        if (!link.isPaused() && !isGreeting && peers.millisSince(greetedNanos) >= HELLO_MILLIS) {
+        endIdWaits(wait -> peers.millisSince(wait.sinceNanos()) >= FRESH_ID_MILLIS, 0);
+        if (!link.isPaused()
+                && !isGreeting
+                && (!idWaits.isEmpty() || peers.millisSince(greetedNanos) >= HELLO_MILLIS)) {
             greet();
         }
     }
@@ -155,6 +170,7 @@ public final class Channel {
         problem = why;
         turn++;
         calls.answerAll(RegionReply.refused(why));
+        endIdWaits(wait -> true, 0);
     }
 
     public boolean isUp() {
@@ -179,6 +195,24 @@ public final class Channel {
     /** The id of the other region's side of the link; 0 while it is not up. */
     public long remoteId() {
         return welcome.map(Welcome::linkId).orElse(0L);
+    }
+
+    /** Gives the {@link #remoteId} from a greeting that is sent after a moment, or 0 if there is no reply in time. */
+    public void freshRemoteId(long sinceNanos, LongConsumer receiver) {
+        if (!isUp()) {
+            receiver.accept(0);
+            return;
+        }
+        idWaits.add(new IdWait(sinceNanos, receiver));
+        if (!isGreeting) {
+            greet();
+        }
+    }
+
+    private void endIdWaits(Predicate<IdWait> isOver, long id) {
+        List<IdWait> over = idWaits.stream().filter(isOver).toList();
+        idWaits.removeAll(over);
+        over.forEach(wait -> wait.receiver().accept(id));
     }
 
     /** The {@linkplain FirstReports#versionOf version} of the other region's link; 0 while it is not up, or does not say. */
@@ -296,6 +330,7 @@ public final class Channel {
             isGreeting = false;
             if (state.isConnected()) {
                 onGreeted(sentMillis, reply);
+                endIdWaits(wait -> greetedNanos - wait.sinceNanos() >= 0, remoteId());
             }
         });
     }

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -75,16 +76,32 @@ public final class Surveys {
      * The status of all members together.
      *
      * @param own this node's, which stands in if no member replies
+     * @param receiverId asks the other region for the id of its side; 0 if it does not reply
      */
-    public void status(Link link, LinkStatus own, Consumer<LinkStatus> receiver) {
+    public void status(Link link, LinkStatus own, Consumer<LongConsumer> receiverId, Consumer<LinkStatus> receiver) {
         ask(new Request.AskProgress(link.region(), "", false), survey -> {
             LinkStatus status = survey.answers().stream()
                     .filter(Progress::isKnown)
                     .map(answer -> answer.status().on(link.settings()))
                     .reduce(LinkStatus::with)
                     .orElse(own);
-            receiver.accept(link.sent().isEmpty() ? status : withUnknowns(status, survey));
+            LinkStatus all = link.sent().isEmpty() ? status : withUnknowns(status, survey);
+            if (link.sent().isEmpty() || all.lagMillis() > 0 || all.state() != LinkStatus.State.UP) {
+                receiver.accept(all);
+            } else {
+                receiverId.accept(id -> receiver.accept(confirmedUnder(id, all, survey)));
+            }
         });
+    }
+
+    /** Without the same id, the other region may have lost the writes that it has confirmed. */
+    private LinkStatus confirmedUnder(long id, LinkStatus status, Survey survey) {
+        if (id != 0 && survey.receiverIds().stream().allMatch(known -> known == id)) {
+            return status;
+        }
+        String silence = "no gateway there has replied to " + local.self()
+                + " in time; if that lasts, run kv:doctor on that node";
+        return withLag(status, 1, id == 0 && status.problem().isEmpty() ? silence : status.problem());
     }
 
     /** @param receiver gets whether all members have this node's ring, or a later one; false if it has none */
@@ -176,6 +193,10 @@ public final class Surveys {
                         : problem;
             }
         }
+        return withLag(status, lagMillis, problem);
+    }
+
+    private static LinkStatus withLag(LinkStatus status, long lagMillis, String problem) {
         return new LinkStatus(
                 status.link(),
                 status.state(),

@@ -158,7 +158,7 @@ public final class RegionNode {
         });
     }
 
-    private Optional<Channel> channel(String region) {
+    Optional<Channel> channel(String region) {
         return link(region).map(ActiveLink::channel);
     }
 

@@ -45,6 +45,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
@@ -96,7 +97,7 @@ final class RegionService implements Regions {
             for (LinkStatus own : node.statuses()) {
                 links.to(own.link().region()).ifPresent(link -> {
                     Runnable ended = open.add();
-                    surveys.status(link, own, status -> {
+                    surveys.status(link, own, idFromNowOn(link.region()), status -> {
                         all.put(link.region(), status);
                         ended.run();
                     });
@@ -105,6 +106,12 @@ final class RegionService implements Regions {
             open.then(() -> done.onResult(
                     all.values().stream().map(RegionService::published).toList()));
         });
+    }
+
+    private Consumer<LongConsumer> idFromNowOn(String region) {
+        long nanos = local.now();
+        return id ->
+                node.channel(region).ifPresentOrElse(channel -> channel.freshRemoteId(nanos, id), () -> id.accept(0));
     }
 
     @Override

@@ -40,6 +40,24 @@ class RegionReturnTest {
     }
 
     @Test
+    void theLagIsNotZeroIfTheOtherRegionWasRestoredBehindACut() {
+        west.backUp();
+        east.put("last", "salt");
+        west.catchUp(east);
+        rings.until(() -> east.status(west).lagMillis() == 0);
+
+        rings.cut(east, west);
+        west.restore(true);
+
+        assertTrue(east.status(west).lagMillis() > 0);
+        Carts.assertHas(east.status(west).problem(), "no gateway there has replied to east1");
+        rings.links.heal();
+        rings.until(() -> east.status(west).lagMillis() == 0
+                && east.status(west).problem().isEmpty());
+        assertEquals(Set.of("salt"), west.get("last"));
+    }
+
+    @Test
     void theLastWriteOfARestoredRegionThatOnlySendsReachesAThirdOne() {
         SimulatedRegion north = rings.region("north", carts(1));
         rings.link(north, east, RegionLink.Direction.SEND);
