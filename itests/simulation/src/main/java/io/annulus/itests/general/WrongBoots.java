@@ -106,6 +106,7 @@ final class WrongBoots implements Procedure {
 
             wrong.add(node.node());
             nodes.start(region, node);
+            stage.expiries.readClocks();
         }
     }
 
