@@ -10,6 +10,7 @@ import io.annulus.api.feed.FeedCursor;
 import io.annulus.api.message.ReplicaStatus;
 import io.annulus.api.message.ViewReply;
 import io.annulus.api.message.ViewRequest;
+import io.annulus.api.ring.Movement;
 import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.Token;
@@ -217,7 +218,11 @@ final class FeedPoll extends Underway {
     /** Other votes leave every change log where it is, even if they skip epochs. A log that was rewound reports that itself. */
     private boolean hasMovedData() {
         Ring ring = node.ring().current().orElseThrow();
-        return Math.max(ring.settledEpoch(), ring.movementEpoch()) > cursor.ringEpoch();
+        // Until its first switch, a change has taken no log out of the ring, and can still be cancelled.
+        boolean onlyCopies = ring.movement()
+                .filter(move -> move.phase() == Movement.Phase.COPYING && move.id() == ring.movementEpoch())
+                .isPresent();
+        return Math.max(ring.settledEpoch(), onlyCopies ? 0 : ring.movementEpoch()) > cursor.ringEpoch();
     }
 
     /** Finds a node's address, and returns whether it can be asked. */

@@ -128,6 +128,36 @@ class MovedFeedTest {
         assertEquals(Optional.empty(), changes(first.next()).gap());
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aTopologyChangeThatStillCopiesGivesNoGap(boolean isCancelled) {
+        cluster.addSpares(1);
+        FeedCursor cursor = changes(FeedCursor.now()).next();
+        put("before");
+        long job = cluster.commit(cluster.joining(cluster.nodes().size())).id();
+        cluster.await(cluster.topology(1).pause(job, true));
+        for (int votes = 1; votes <= 3; votes++) {
+            cluster.await(cluster.topology(1).throttle(job, votes << 20));
+        }
+
+        Changes first = changes(cursor);
+        put("during");
+        cluster.await(
+                isCancelled
+                        ? cluster.topology(1).cancel(job)
+                        : cluster.topology(1).pause(job, false));
+        cluster.awaitSettled();
+
+        assertHasWithoutGap(first, "before");
+        assertHasWithoutGap(changes(first.next()), "during");
+        assertEquals(isCancelled, changes(cursor).gap().isEmpty());
+    }
+
+    private static void assertHasWithoutGap(Changes changes, String key) {
+        assertEquals(Optional.empty(), changes.gap());
+        assertTrue(changes.items().stream().anyMatch(item -> key.equals(new String(item.key(), UTF_8))));
+    }
+
     private void assertOneGap(FeedCursor cursor) {
         Changes first = changes(cursor);
         assertTrue(first.gap().orElse("").contains("restored"), first.toString());
