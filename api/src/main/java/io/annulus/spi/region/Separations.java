@@ -21,7 +21,15 @@ public final class Separations {
     /** Begins the names of all values with a {@link #foreignPrefix}. */
     public static final String FOREIGN = "foreign/";
 
+    /** Begins the names {@code detached/REGION/KEYSPACE}, which record a detachment below feature level 3. */
+    public static final String DETACHED = "detached/";
+
     private Separations() {}
+
+    /** Whether a keyspace has left a link below feature level 3, and no operator has accepted that region's old data since. */
+    public static boolean wasDetached(AgreedValues agreed, String keyspace) {
+        return agreed.under(DETACHED).keySet().stream().anyMatch(name -> name.endsWith("/" + keyspace));
+    }
 
     /** Present until this region has caught up with another after a separation, or after the restore of a backup. */
     public static OptionalLong purgedMillis(AgreedValues agreed, String region, String keyspace) {

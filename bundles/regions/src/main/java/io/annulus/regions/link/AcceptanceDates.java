@@ -1,5 +1,6 @@
 package io.annulus.regions.link;
 
+import io.annulus.regions.local.DueVote;
 import io.annulus.regions.local.LocalRing;
 import io.annulus.spi.region.Links;
 import io.annulus.spi.ring.AgreedValues;
@@ -11,24 +12,24 @@ public final class AcceptanceDates {
 
     private final LocalRing local;
     private final ToLongFunction<String> purgedMillis;
+    private final DueVote vote;
     private long lookedNanos;
-    private boolean isVoting;
 
     /** @param purgedMillis by keyspace, the latest known time of purge of any region */
     public AcceptanceDates(LocalRing local, ToLongFunction<String> purgedMillis) {
         this.local = local;
+        this.vote = new DueVote(local);
         this.purgedMillis = purgedMillis;
         this.lookedNanos = local.now();
     }
 
     public void tick() {
-        if (isVoting || local.millisSince(lookedNanos) < LOOK_MILLIS) {
+        if (local.millisSince(lookedNanos) < LOOK_MILLIS) {
             return;
         }
         lookedNanos = local.now();
-        if (local.isFirstUp(local.members()) && !dated(local.agreed()).equals(local.agreed())) {
-            isVoting = true;
-            local.vote(ring -> dated(ring.agreed()), () -> isVoting = false);
+        if (local.isFirstUp(local.members())) {
+            vote.propose(this::dated);
         }
     }
 

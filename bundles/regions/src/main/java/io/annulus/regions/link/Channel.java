@@ -268,7 +268,12 @@ public final class Channel {
 
     /** Sends a request. The receiver gets a refusal, perhaps at once, if the link is not up or fails. */
     public void ask(Request request, Consumer<Reply> receiver) {
-        if (isUp()) {
+        if (isUp()
+                && request instanceof Request.Ship ship
+                && FirstReports.isAwaited(terms.local().agreed(), link.region(), ship.keyspace())) {
+            receiver.accept(new Reply.Refused("region " + ownName + " is recording the new link of keyspace '"
+                    + ship.keyspace() + "'; if that lasts, run kv:doctor on " + peers.self()));
+        } else if (isUp()) {
             int shipments = request instanceof Request.Ship ? 1 : 0;
             shipping += shipments;
             send(request, reply -> {

@@ -17,12 +17,16 @@ import java.util.TreeMap;
  *
  * <p>Agreed value {@code first-reports/KEYSPACE}, separated by spaces: the {@linkplain LinkChanges#emptinessId id of the emptiness}, and for each
  * region {@code REGION=awaited}, or {@code REGION=MILLIS:VERSION} with its time of purge and the {@linkplain #versionOf version of its link}.
+ * {@code *=0:0} says that records may have been exchanged without a report, so that none is awaited for this emptiness. A missing report counts as
+ * {@code 0:0}, which covers no purge.
  */
 public final class FirstReports {
     private static final String PREFIX = "first-reports/";
     private static final String AWAITED = "awaited";
+    private static final String OTHERS = "*";
+    private static final String UNKNOWN = "0:0";
 
-    /** A ring with so many agreed values keeps the remaining room for others. Only the clocks then decide for further keyspaces. */
+    /** A ring with so many agreed values keeps the remaining room for others, and for linearizable copies, which no acceptance covers. */
     private static final int MOST_VALUES = AgreedValues.MOST - 512;
 
     private FirstReports() {}
@@ -32,25 +36,41 @@ public final class FirstReports {
         return Utf8.hash(link.id() + " " + link.syncs()) | 1;
     }
 
-    /** Completes the addition of a link. A region that only receives must report too, because the direction can change. */
-    static AgreedValues awaiting(AgreedValues added, Iterable<String> keyspaces) {
+    /**
+     * Completes the addition of a link for one keyspace. A region that only receives must report too, because the direction can change.
+     *
+     * @param isEmpty whether the addition has found the keyspace empty
+     */
+    static AgreedValues awaiting(AgreedValues before, AgreedValues added, String keyspace, boolean isEmpty) {
         Links links = new Links(added);
-        AgreedValues agreed = added;
-        for (String keyspace : keyspaces) {
-            boolean hasRoom = agreed.all().size() < MOST_VALUES
-                    || agreed.get(PREFIX + keyspace).isPresent();
-            if (hasRoom && LinkChanges.emptyMillis(agreed, keyspace) > 0) {
-                Map<String, String> reports = read(agreed, keyspace);
-                links.of(keyspace).forEach(link -> reports.putIfAbsent(link.region(), AWAITED));
-                agreed = with(agreed, keyspace, reports);
-            }
+        if (added.all().size() >= MOST_VALUES
+                && added.get(PREFIX + keyspace).isEmpty()
+                && links.homeOf(keyspace).isEmpty()) {
+            return added;
         }
-        return agreed;
+        Map<String, String> reports = read(added, keyspace);
+        if (LinkChanges.emptyMillis(added, keyspace) == 0 || !isEmpty && !coversEarlierLinks(before, keyspace)) {
+            reports.put(OTHERS, UNKNOWN);
+        }
+        if (!reports.containsKey(OTHERS)) {
+            links.of(keyspace).forEach(link -> reports.putIfAbsent(link.region(), AWAITED));
+        }
+        return with(added, keyspace, reports);
     }
 
-    /** No record of that region may be stored meanwhile. */
+    /** An earlier release adds links without reports, and so does a ring without room. */
+    private static boolean coversEarlierLinks(AgreedValues agreed, String keyspace) {
+        Map<String, String> reports = read(agreed, keyspace);
+        String id = LinkChanges.emptinessId(agreed, keyspace);
+        String lastFoundEmpty = id.substring(id.indexOf('/')) + " ";
+        return agreed.get(PREFIX + keyspace).orElse("").contains(lastFoundEmpty)
+                && new Links(agreed).of(keyspace).stream().map(Link::region).allMatch(reports::containsKey);
+    }
+
+    /** No record may be exchanged with that region meanwhile. Every shipment asks, so the value is parsed only if it has the word. */
     public static boolean isAwaited(AgreedValues agreed, String region, String keyspace) {
-        return AWAITED.equals(read(agreed, keyspace).get(region));
+        return agreed.get(PREFIX + keyspace).orElse("").contains(AWAITED)
+                && AWAITED.equals(read(agreed, keyspace).get(region));
     }
 
     /** Records the reports of a greeting that are awaited. */
@@ -69,7 +89,9 @@ public final class FirstReports {
     public static AgreedValues reported(
             AgreedValues agreed, String region, String keyspace, long purgedMillis, long linkVersion) {
         if (!isAwaited(agreed, region, keyspace)
-                && !versionBefore(agreed, region, keyspace, purgedMillis).equals(Optional.of(linkVersion))) {
+                && versionBefore(agreed, region, keyspace, purgedMillis)
+                        .filter(first -> isSame(first, linkVersion))
+                        .isEmpty()) {
             return agreed;
         }
         Map<String, String> reports = read(agreed, keyspace);
@@ -81,19 +103,22 @@ public final class FirstReports {
     public static boolean mayHavePurgedAlone(
             AgreedValues agreed, String region, String keyspace, long purgedMillis, long linkVersion) {
         return versionBefore(agreed, region, keyspace, purgedMillis)
-                .filter(first -> first != linkVersion)
+                .filter(first -> !isSame(first, linkVersion))
                 .isPresent();
     }
 
-    /** The version in a region's report, if that has one, and an earlier time of purge. */
+    private static boolean isSame(long firstVersion, long linkVersion) {
+        return firstVersion != 0 && firstVersion == linkVersion;
+    }
+
+    /** The version in a region's report, if that has an earlier time of purge. */
     private static Optional<Long> versionBefore(
             AgreedValues agreed, String region, String keyspace, long purgedMillis) {
-        return Optional.ofNullable(read(agreed, keyspace).get(region))
+        return Optional.of(read(agreed, keyspace).getOrDefault(region, UNKNOWN))
                 .filter(report -> !report.equals(AWAITED))
                 .map(report -> report.split(":"))
                 .filter(fields -> Long.parseLong(fields[0]) < purgedMillis)
-                .map(fields -> Long.parseLong(fields[1]))
-                .filter(version -> version != 0);
+                .map(fields -> Long.parseLong(fields[1]));
     }
 
     /** A new map by region, without the reports for an earlier emptiness. */

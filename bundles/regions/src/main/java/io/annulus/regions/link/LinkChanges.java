@@ -7,6 +7,7 @@ import io.annulus.api.ring.Ring;
 import io.annulus.spi.backup.RestoredData;
 import io.annulus.spi.region.Links;
 import io.annulus.spi.region.Links.Link;
+import io.annulus.spi.region.Separations;
 import io.annulus.spi.ring.AgreedValues;
 import io.annulus.spi.ring.Generation;
 import io.annulus.support.region.NextHome;
@@ -29,7 +30,7 @@ import java.util.function.ToLongFunction;
  * </table>
  */
 public final class LinkChanges {
-    private static final String DETACHED = "detached/";
+    private static final String DETACHED = Separations.DETACHED;
     private static final String EMPTY = "empty/";
     private static final String OLD_DATA = "old-data/";
     private static final String RECHECKED = "rechecked/";
@@ -120,7 +121,12 @@ public final class LinkChanges {
         }
         Link next = old.map(known -> new Link(link, known.id(), known.syncs() + 1, known.isPaused()))
                 .orElse(new Link(link, newId, 0, false));
-        return FirstReports.awaiting(next.addTo(agreed, addition.ownName()), link.keyspaces());
+        agreed = next.addTo(agreed, addition.ownName());
+        for (String keyspace : link.keyspaces()) {
+            agreed = FirstReports.awaiting(
+                    before, agreed, keyspace, addition.empty().contains(keyspace));
+        }
+        return agreed;
     }
 
     /** The keyspaces that cannot become copies because they were written to right after their truncation. */

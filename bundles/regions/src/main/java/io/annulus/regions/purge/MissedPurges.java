@@ -6,7 +6,6 @@ import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.SystemStore;
 import io.annulus.regions.link.CatchUps;
 import io.annulus.regions.link.Channel;
-import io.annulus.regions.link.FirstReports;
 import io.annulus.regions.link.ForeignMarks;
 import io.annulus.regions.link.Homes;
 import io.annulus.regions.link.LinkChanges;
@@ -161,6 +160,7 @@ public final class MissedPurges {
 
     /** @param catchUps those of this link, by keyspace */
     public void tick(Function<String, CatchUps> catchUps) {
+        reports.watch();
         if (local.millisSince(steppedNanos) < STEP_MILLIS) {
             return;
         }
@@ -390,9 +390,7 @@ public final class MissedPurges {
 
     /** When the keyspace was empty, or 0 if the other region may have purged without this one since, whatever the clocks say. */
     private long emptyMillis(String name) {
-        boolean isOutdated = FirstReports.mayHavePurgedAlone(
-                local.agreed(), region(), name, channel.purgedMillis(name), channel.remoteVersion());
-        return isOutdated ? 0 : LinkChanges.emptyMillis(local.agreed(), name);
+        return reports.isOutdated(name) ? 0 : LinkChanges.emptyMillis(local.agreed(), name);
     }
 
     private boolean isAccepted(String name) {

@@ -50,6 +50,12 @@ public final class Admission {
             Consumer<OldValues.Result> admitted,
             Consumer<String> refused) {
         String name = keyspace.settings().name();
+        if (SenderHistories.isAwaited(local.agreed(), region, name)
+                || FirstReports.isAwaited(local.agreed(), region, name)) {
+            refused.accept("its ring is recording the new sender of keyspace '" + name
+                    + "'; if that lasts, run kv:doctor there");
+            return;
+        }
         if (local.featureLevel() < FeatureLevel.THIRD) {
             admitted.accept(new OldValues.Result(entries, List.of()));
             return;
@@ -58,10 +64,6 @@ public final class Admission {
                 keyspace.settings().linearizable() ? objectionOfCopy(region, name, entries) : Optional.empty();
         if (objection.isPresent()) {
             refused.accept(objection.get());
-        } else if (SenderHistories.isAwaited(local.agreed(), region, name)
-                || FirstReports.isAwaited(local.agreed(), region, name)) {
-            refused.accept("its ring is recording the new sender of keyspace '" + name
-                    + "'; if that lasts, run kv:doctor there");
         } else {
             keyspace.confirmPurged(isKnown -> {
                 if (isKnown) {

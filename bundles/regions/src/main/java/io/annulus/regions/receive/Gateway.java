@@ -9,6 +9,7 @@ import io.annulus.regions.link.Homes;
 import io.annulus.regions.link.RegionClocks;
 import io.annulus.regions.link.SenderHistories;
 import io.annulus.regions.link.Terms;
+import io.annulus.regions.local.DueVote;
 import io.annulus.regions.local.Holdings;
 import io.annulus.regions.local.LocalRing;
 import io.annulus.regions.local.Roll;
@@ -45,6 +46,9 @@ public final class Gateway implements LinkNetwork.Server {
     /** A ticket is valid for this part of the purge's quiet time at most. */
     private static final int QUIET_PARTS = 3;
 
+    /** The greeting of an earlier release has no time of purge. It counts as a report after so many, if no reply has given a better one. */
+    private static final int PLAIN_GREETINGS = 8;
+
     private final LocalRing local;
     private final RegionHost host;
     private final Function<String, Optional<ActiveLink>> active;
@@ -56,8 +60,8 @@ public final class Gateway implements LinkNetwork.Server {
     private final PurgeGuest purge;
     private final AtomicReference<Links> parsed = new AtomicReference<>(Links.NONE);
 
-    /** The regions whose greetings the ring is being asked to record. */
-    private final Set<String> recording = new HashSet<>();
+    /** By region, the vote that records its greeting. */
+    private final Map<String, DueVote> votes = new HashMap<>();
 
     public Gateway(
             Terms terms,
@@ -102,6 +106,7 @@ public final class Gateway implements LinkNetwork.Server {
         private final Set<String> keyspaces = new HashSet<>();
         private Optional<RegionLink> greeted = Optional.empty();
         private long linkId;
+        private long plainGreetings;
 
         Peer(String region) {
             this.region = region;
@@ -193,23 +198,18 @@ public final class Gateway implements LinkNetwork.Server {
 
         /** If the vote fails, the next greeting starts another. */
         private void recordGreeting(Request.Hello hello) {
-            if (withGreeting(local.agreed(), hello).isPresent() && recording.add(region)) {
-                local.vote(
-                        ring -> withGreeting(ring.agreed(), hello)
-                                .orElseThrow(
-                                        () -> new IllegalStateException("Another gateway has recorded the greeting.")),
-                        () -> recording.remove(region));
-            }
-        }
-
-        /** Empty if there is nothing to record. */
-        private Optional<AgreedValues> withGreeting(AgreedValues before, Request.Hello hello) {
             List<Request.Proposed> accepted = hello.keyspaces().stream()
                     .filter(offered -> keyspaces.contains(offered.name()))
                     .toList();
-            AgreedValues reported = FirstReports.greeted(before, region, hello.linkVersion(), accepted);
-            return SenderHistories.greeted(reported, region, accepted)
-                    .or(() -> Optional.of(reported).filter(after -> !after.equals(before)));
+            boolean isAwaited =
+                    keyspaces.stream().anyMatch(name -> FirstReports.isAwaited(local.agreed(), region, name));
+            plainGreetings = isAwaited ? plainGreetings + 1 : 0;
+            List<Request.Proposed> reports =
+                    hello.linkVersion() != 0 || plainGreetings >= PLAIN_GREETINGS ? accepted : List.of();
+            votes.computeIfAbsent(region, any -> new DueVote(local)).propose(before -> {
+                AgreedValues reported = FirstReports.greeted(before, region, hello.linkVersion(), reports);
+                return SenderHistories.greeted(reported, region, accepted).orElse(reported);
+            });
         }
 
         private KeyspacePast pastOf(Link link, LinkedKeyspace keyspace) {

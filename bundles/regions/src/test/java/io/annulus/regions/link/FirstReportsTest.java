@@ -14,7 +14,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class FirstReportsTest {
-    private static final List<String> CARTS = List.of("carts");
     private static final AgreedValues LINKED = AgreedValues.NONE
             .with("link/east", "1 0 false RECEIVE 0 east1:7900 carts")
             .with("link/north", "3 0 false SEND 0 north1:7900 carts");
@@ -26,8 +25,8 @@ class FirstReportsTest {
 
     @Test
     void eachRegionIsAwaitedUntilItsFirstGreeting() {
-        assertEquals(FROZEN, greeted(FirstReports.awaiting(EMPTIED, CARTS), "east", 1000, -7));
-        assertEquals(FROZEN, greeted(FirstReports.awaiting(FROZEN, CARTS), "east", 2000, 9));
+        assertEquals(FROZEN, greeted(added(EMPTIED, true), "east", 1000, -7));
+        assertEquals(FROZEN, greeted(added(FROZEN, false), "east", 2000, 9));
         assertTrue(FirstReports.isAwaited(FROZEN, "north", "carts"));
         assertFalse(FirstReports.isAwaited(FROZEN, "east", "carts"));
     }
@@ -45,12 +44,26 @@ class FirstReportsTest {
     }
 
     @Test
-    void theLinksAndGreetingsOfEarlierReleasesHoldUpNothing() {
+    void theLinksAndGreetingsOfEarlierReleasesHoldUpNoRecordAndCoverNoLaterPurge() {
         AgreedValues greeted = greeted(FROZEN, "north", 0, 0);
 
         assertFalse(FirstReports.isAwaited(EMPTIED, "east", "carts"));
         assertFalse(FirstReports.isAwaited(greeted, "north", "carts"));
-        assertFalse(FirstReports.mayHavePurgedAlone(greeted, "north", "carts", 1000, 9));
+        assertTrue(FirstReports.mayHavePurgedAlone(greeted, "north", "carts", 1000, 0));
+        assertTrue(FirstReports.mayHavePurgedAlone(EMPTIED, "east", "carts", 1000, 9));
+        assertEquals(greeted, FirstReports.reported(greeted, "north", "carts", 1000, 0));
+    }
+
+    @Test
+    void aLinkWithoutAReportGetsNoneUntilTheNextTruncation() {
+        AgreedValues unknown = EMPTIED.with("first-reports/carts", "3/5000 *=0:0");
+        AgreedValues truncated = unknown.with("keyspace/carts", "4 400 TRUNCATED");
+
+        assertEquals(unknown, added(EMPTIED, false));
+        assertEquals(unknown, addedAfterDetachment(unknown));
+        assertTrue(FirstReports.isAwaited(addedAfterDetachment(truncated), "east", "carts"));
+        assertFalse(
+                FirstReports.isAwaited(addedAfterDetachment(truncated.with("empty/carts", "500")), "east", "carts"));
     }
 
     @Test
@@ -62,6 +75,15 @@ class FirstReportsTest {
 
         assertFalse(awaitsEastAfterAddition(LINKED));
         assertFalse(awaitsEastAfterAddition(new AgreedValues(all)));
+        assertTrue(FirstReports.mayHavePurgedAlone(added(new AgreedValues(all), true), "east", "carts", 1, 9));
+    }
+
+    private static AgreedValues added(AgreedValues agreed, boolean isEmpty) {
+        return FirstReports.awaiting(agreed, agreed, "carts", isEmpty);
+    }
+
+    private static AgreedValues addedAfterDetachment(AgreedValues agreed) {
+        return FirstReports.awaiting(agreed.withoutAll("link/"), agreed, "carts", false);
     }
 
     private static AgreedValues greeted(AgreedValues agreed, String region, long millis, long version) {
@@ -69,6 +91,6 @@ class FirstReportsTest {
     }
 
     private static boolean awaitsEastAfterAddition(AgreedValues agreed) {
-        return FirstReports.isAwaited(FirstReports.awaiting(agreed, CARTS), "east", "carts");
+        return FirstReports.isAwaited(added(agreed, true), "east", "carts");
     }
 }

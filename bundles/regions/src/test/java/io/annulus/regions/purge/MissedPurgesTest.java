@@ -33,9 +33,9 @@ class MissedPurgesTest {
     @Test
     void aReceiverThatWasEmptySinceAdoptsTheTime() {
         fallBehind(RegionLink.Direction.RECEIVE);
-        agree("empty/carts", THEIRS - 1);
+        findEmpty(THEIRS - 1);
         TestRegion.assertHas(missed.problem().orElseThrow(), "--accept-old-data");
-        agree("empty/carts", THEIRS);
+        findEmpty(THEIRS);
         assertAdoptsAfterCatchingUp();
     }
 
@@ -43,8 +43,10 @@ class MissedPurgesTest {
     void aFirstReportThatWasTooLowRisesUntilTheLinkChanges() {
         fallBehind(RegionLink.Direction.RECEIVE);
         east.west.linkVersion = 7;
+        east.rings.change(ring -> ring.agreeing(
+                ring.agreed().with("empty/carts", "5000").with("first-reports/carts", "0/5000 west=awaited")));
+        east.run(() -> missed.tick(name -> east.catchUps));
         agree("first-reports/carts", "0/5000 west=0:7");
-        agree("empty/carts", 5000);
 
         east.west.linkVersion = 9;
         east.seconds(3);
@@ -102,7 +104,7 @@ class MissedPurgesTest {
         east.host.purgedMillis = THEIRS + 1;
         agree("separated/west/carts", THEIRS - 1);
         assertFalse(missed.knowsOfNone("carts"));
-        agree("empty/carts", THEIRS);
+        findEmpty(THEIRS);
         east.answer(Request.AskLag.class, new Lag(0, 0));
         assertTrue(missed.knowsOfNone("carts"));
     }
@@ -199,7 +201,7 @@ class MissedPurgesTest {
         fallBehind(RegionLink.Direction.RECEIVE);
         east.rings.change(ring -> ring.atLevel(FeatureLevel.FOURTH));
         east.addLink("north", RegionLink.Direction.SEND);
-        agree("empty/carts", THEIRS);
+        findEmpty(THEIRS);
         east.allMembersReply(idleAt(east.ring().epoch()));
     }
 
@@ -213,6 +215,11 @@ class MissedPurgesTest {
         east.answer(Request.AskLag.class, new Lag(0, 0));
         assertEquals(THEIRS, east.host.purgedMillis);
         assertTrue(missed.knowsOfNone("carts"));
+    }
+
+    private void findEmpty(long millis) {
+        agree("first-reports/carts", "0/" + millis + " west=" + THEIRS + ":7");
+        agree("empty/carts", millis);
     }
 
     private void agree(String name, Object value) {

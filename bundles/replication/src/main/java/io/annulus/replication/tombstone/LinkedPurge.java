@@ -5,6 +5,7 @@ import io.annulus.api.message.ForgetRequest.Tombstone;
 import io.annulus.replication.context.KeyspaceState;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.spi.region.OtherRegions;
+import io.annulus.spi.region.Separations;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -71,6 +72,14 @@ final class LinkedPurge {
 
     private void confirmAt(
             KeyspaceState keyspace, List<Tombstone> tombstones, long millis, Consumer<List<Tombstone>> receiver) {
+        if (node.ring().featureLevel() < FeatureLevel.THIRD
+                && Separations.wasDetached(node.ring().agreed(), keyspace.name())) {
+            problems.accept(
+                    "keyspace '" + keyspace.name()
+                            + "' was detached from a region, which could not notice a purge below feature level 3; run kv:upgrade --commit");
+            receiver.accept(List.of());
+            return;
+        }
         if (isLinked(keyspace) && purged.isAheadOfRegions(keyspace)) {
             problems.accept("linked keyspace '" + keyspace.name() + "' was purged up to "
                     + Instant.ofEpochMilli(purged.announcedMillis(keyspace))

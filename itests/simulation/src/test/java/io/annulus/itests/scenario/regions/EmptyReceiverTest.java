@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.annulus.api.KeyspaceMode;
 import io.annulus.api.KeyspaceSettings;
+import io.annulus.api.admin.FeatureLevel;
 import io.annulus.api.region.RegionLink;
 import io.annulus.api.region.RegionLink.Direction;
 import io.annulus.rig.sim.SimulatedRegion;
@@ -24,6 +25,7 @@ class EmptyReceiverTest {
     private static final Duration TWO_HOURS = Duration.ofHours(2);
 
     private final SimulatedRegions rings = new SimulatedRegions();
+    private final EarlierRelease earlier = new EarlierRelease();
     private SimulatedRegion east;
     private SimulatedRegion west;
 
@@ -92,6 +94,80 @@ class EmptyReceiverTest {
     }
 
     @Test
+    void andOneWhoseLinkWasAddedByAnEarlierRelease() {
+        start(false);
+        setClock(west, TWO_HOURS);
+        fill(Direction.SEND);
+        earlier.change(west, agreed -> agreed.withoutAll("first-reports/"));
+
+        assertNoticesMissedPurge(Direction.SEND);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void andOneWhoseSenderRunsAnEarlierRelease(boolean reachesSender) {
+        start(false);
+        earlier.omitVersions();
+        setClock(west, TWO_HOURS);
+        if (reachesSender) {
+            rings.link(east, west, Direction.SEND);
+        } else {
+            linkWithWrongGateway(east, west);
+        }
+        east.put("gone", "tea");
+        rings.until(() -> !west.get("gone").isEmpty());
+
+        assertNoticesMissedPurge(Direction.SEND);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void andOneThatWentBackToASnapshotAfterAJointPurge(boolean isDeclared) {
+        start(false);
+        setClock(west, TWO_HOURS);
+        fill(Direction.SEND);
+        setClock(west, Duration.ZERO);
+        west.backUp();
+        east.purge("gone");
+
+        west.restore(isDeclared);
+        rings.seconds(10);
+
+        assertHas(west.failToCatchUp(east), "has deleted and purged without this region");
+    }
+
+    @Test
+    void aRegionSendsNothingBeforeItHasRecordedTheFirstReport() {
+        start(false);
+        west.add(west.linkTo(east).with(Direction.SEND));
+        west.put("gone", "tea");
+        east.put("own", "milk");
+        earlier.omitVersions();
+        east.add(east.linkTo(west).with(Direction.RECEIVE));
+
+        rings.until(() -> !east.get("gone").isEmpty());
+
+        assertHas(west.ring(1).agreed().get("first-reports/" + KEYSPACE).orElseThrow(), "east=0:");
+    }
+
+    @Test
+    void aDetachedKeyspaceKeepsItsTombstonesBelowTheThirdLevel() {
+        east = rings.region("east", carts(1).featureLevel(FeatureLevel.SECOND));
+        west = rings.region("west", carts(1).featureLevel(FeatureLevel.SECOND));
+        setClock(west, TWO_HOURS);
+        fill(Direction.BOTH);
+        setClock(west, Duration.ZERO);
+        east.detach(west);
+        east.delete("gone");
+        rings.seconds(180);
+
+        rings.link(east, west);
+        west.catchUp(east);
+
+        assertEquals(List.of(Set.of(), Set.of()), List.of(east.get("gone"), west.get("gone")));
+    }
+
+    @Test
     void anEarlierPurgeNeedsNoAcceptanceIfTheLinksAreChangedBeforeTheReceiverHasCaughtUp() {
         start(false);
         east.put("gone", "tea");
@@ -129,8 +205,8 @@ class EmptyReceiverTest {
         KeyspaceSettings settings = isLinearizable
                 ? KeyspaceSettings.ofLinearizable(KEYSPACE, 1)
                 : KeyspaceSettings.of(KEYSPACE, KeyspaceMode.CAUSAL, 1);
-        east = rings.region("east", carts(1, settings));
-        west = rings.region("west", carts(1, settings));
+        east = rings.region("east", carts(1, settings).seams(earlier));
+        west = rings.region("west", carts(1, settings).seams(earlier));
     }
 
     private void setClock(SimulatedRegion region, Duration offset) {

@@ -13,6 +13,7 @@ import io.annulus.api.WriteOptions;
 import io.annulus.api.admin.FeatureLevel;
 import io.annulus.api.message.Verb;
 import io.annulus.api.region.RegionLink;
+import io.annulus.api.ring.RingService;
 import io.annulus.regions.LinkNetwork;
 import io.annulus.rig.sim.SimulatedRegion;
 import io.annulus.rig.sim.SimulatedRegions;
@@ -33,6 +34,7 @@ class RegionUpgradeTest {
     private static final int PURGE_SECONDS = 90;
 
     private final SimulatedRegions rings = new SimulatedRegions();
+    private final EarlierRelease earlier = new EarlierRelease();
     private SimulatedRegion east;
     private SimulatedRegion west;
     private boolean greetsAsSecondRelease;
@@ -41,11 +43,16 @@ class RegionUpgradeTest {
     void linkAtTheSecondLevel() {
         Seams greeting = new Seams() {
             @Override
+            public RingService rings(SimulatedNode node, RingService real) {
+                return earlier.rings(node, real);
+            }
+
+            @Override
             public LinkNetwork links(SimulatedNode node, LinkNetwork real) {
                 return greetsAsSecondRelease ? secondReleaseGateway(real) : real;
             }
         };
-        east = rings.region("east", carts(3).featureLevel(FeatureLevel.SECOND));
+        east = rings.region("east", carts(3).featureLevel(FeatureLevel.SECOND).seams(earlier));
         west = rings.region("west", carts(1).featureLevel(FeatureLevel.SECOND).seams(greeting));
         rings.link(east, west);
         east.put("gone", "tea");
@@ -80,7 +87,7 @@ class RegionUpgradeTest {
     @Test
     void aRegionThatWasDetachedUnknowinglyDoesNotCatchUp() {
         east.detach(west);
-        east.purge("gone");
+        earlier.purgeWithoutTrace(east, "gone");
         east.add(east.linkTo(west));
 
         assertHas(west.failToCatchUp(east), "had detached it");
@@ -135,9 +142,9 @@ class RegionUpgradeTest {
     private void backUpAndPurgeWithoutTrace() {
         west.backUp();
         east.detach(west);
-        east.purge("gone");
+        earlier.purgeWithoutTrace(east, "gone");
         west.detach(east);
-        west.purge("gone");
+        earlier.purgeWithoutTrace(west, "gone");
         east.accept(east.linkTo(west));
         west.accept(west.linkTo(east));
     }
