@@ -3,6 +3,7 @@ package io.annulus.embedded;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.api.KeyspaceMode;
@@ -133,6 +134,7 @@ class LinkSecurityTest {
                 .record();
         List<Item> items = List.of(new Item(new byte[] {'x'}, 0, record));
         try (Socket socket = connect("north", "north.to.west.p12")) {
+            greetUntilRecorded(socket);
             long ticket = ask(socket, hello("carts", "notes")).numbers().get(0);
 
             for (Kind kind : List.of(Kind.SHIP, Kind.OFFER, Kind.HASHES, Kind.PROGRESS)) {
@@ -239,6 +241,17 @@ class LinkSecurityTest {
                 socket.close();
             }
         }
+    }
+
+    /** A gateway takes no shipment before its ring has recorded the sender, which greets again and again. */
+    private void greetUntilRecorded(Socket socket) {
+        RegionRequest nothing = RegionRequest.of(Kind.SHIP, "notes", List.of(), List.of());
+        assertTimeoutPreemptively(Duration.ofSeconds(60), () -> {
+            long ticket;
+            do {
+                ticket = ask(socket, hello("notes")).numbers().get(0);
+            } while (!ask(socket, nothing.withTicket(ticket)).isDone());
+        });
     }
 
     private Socket greetedByNorth() throws IOException, GeneralSecurityException {
