@@ -64,6 +64,10 @@ final class TimePoll {
 
     private List<RingMember> voters = List.of();
     private boolean sharesTime;
+
+    /** Whether the time may come from a ring with one voter, and no second clock has shown it. */
+    private boolean restsOnOneClock;
+
     private int earlyRequests;
     private boolean isAsking;
     private OptionalLong majoritySinceMillis = OptionalLong.empty();
@@ -89,6 +93,8 @@ final class TimePoll {
     void onRing(Ring ring) {
         if (voters.isEmpty()) {
             lastAgreedMillis = uptimeMillis();
+            // The ring may have had one voter when these replies were written.
+            restsOnOneClock = heard.values().stream().anyMatch(reply -> reply.confirmedMillis.isPresent());
         }
         voters = ring.voters();
         sharesTime = ring.featureLevel() >= FeatureLevel.FOURTH;
@@ -112,7 +118,7 @@ final class TimePoll {
 
     /** Adds the confirmed time to a reply, if there is one and all nodes can read it. */
     Message completed(ClockReply reply) {
-        return sharesTime && time.isHeld()
+        return sharesTime && time.isHeld() && !lacksSecondClock()
                 ? new ConfirmedClockReply(reply.requestId(), reply.millis(), reply.trusted(), time.millis())
                 : reply;
     }
@@ -156,6 +162,7 @@ final class TimePoll {
         timer = runtime.loop()
                 .schedule(Ticks.untilNext(runtime.time(), TimeUnit.MILLISECONDS.toNanos(INTERVAL_MILLIS)), this::look);
         dropOutdated();
+        countClocks();
         if (isOwnClockConfirmed()) {
             lastAgreedMillis = uptimeMillis();
         }
@@ -177,7 +184,7 @@ final class TimePoll {
 
     /** The agreement of most voters ends a poll, so one wrong clock in a large ring does not make all nodes ask for ever. */
     private boolean isInDoubt() {
-        if (!isOwnClockConfirmed()) {
+        if (!isOwnClockConfirmed() || lacksSecondClock()) {
             return true;
         }
         int agreeing = isVoter(self) ? 1 : 0;
@@ -204,11 +211,21 @@ final class TimePoll {
                 Majority.isReached(replied, voters.size()) ? OptionalLong.of(sinceMillis) : OptionalLong.empty();
         boolean isComplete = replied == voters.size() || uptimeMillis() - sinceMillis >= PATIENCE_MILLIS;
         vote().decide(ownReading(), readings(), isComplete).ifPresent(time::confirm);
-        if (vote().isPlausible(ownReading(), readings())) {
+        countClocks();
+        if (vote().isPlausible(ownReading(), readings()) && !lacksSecondClock()) {
             time.setDoubted(false);
-        } else if (replied == voters.size() && time.isHeld()) {
+        } else if ((replied == voters.size() || isComplete && lacksSecondClock()) && time.isHeld()) {
             time.setDoubted(true);
         }
+    }
+
+    private void countClocks() {
+        restsOnOneClock = (restsOnOneClock || voters.size() == 1) && !vote().isShownTwice(ownReading(), readings());
+    }
+
+    /** One clock is enough only while the ring has one voter. */
+    private boolean lacksSecondClock() {
+        return restsOnOneClock && voters.size() > 1;
     }
 
     /** After a step of the wall clock all replies are outdated, because the machine may have been suspended since. */

@@ -4,7 +4,6 @@ import io.annulus.support.peer.Majority;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -59,9 +58,17 @@ record TimeVote(int voters, long toleranceMillis, boolean sharesTimes) {
 
     /** Whether a voter's clock is near this node's confirmed time. A single voter refutes no time, or one wrong clock would be enough. */
     boolean isPlausible(Reading own, List<Reading> others) {
-        Predicate<Time> isShown = held -> Stream.concat(Stream.of(own), others.stream())
-                .anyMatch(node -> node.isVoter && areWithin(MOST_SPREAD * toleranceMillis, held, node.clock));
-        return voters == 1 || own.confirmed.filter(isShown).isPresent();
+        return voters == 1 || showing(own, others).anyMatch(Reading::isVoter);
+    }
+
+    /** Whether the clocks of two nodes are near this node's confirmed time. */
+    boolean isShownTwice(Reading own, List<Reading> others) {
+        return showing(own, others).count() > 1;
+    }
+
+    private Stream<Reading> showing(Reading own, List<Reading> others) {
+        return own.confirmed.stream().flatMap(held -> Stream.concat(Stream.of(own), others.stream())
+                .filter(node -> areWithin(MOST_SPREAD * toleranceMillis, held, node.clock)));
     }
 
     boolean agree(Time one, Time other) {

@@ -311,6 +311,41 @@ class ExpiryUnderWrongClocksTest {
         assertEquals(HOUR - 13_000, remainingMillis(1), 1_000);
     }
 
+    /** The two cases look the same to the nodes. A restart must not bring the time back from the other node. */
+    @ParameterizedTest
+    @CsvSource({"1, -2", "2, 2"})
+    void theTimeOfAnOnlyVoterNeedsASecondClockOnceTheRingHasGrown(int wrong, int hours) {
+        start("causal", 1, StoreKind.MAP);
+        boot(wrong == 1 ? hours : 0, 1);
+        store.seconds(10);
+        store.add();
+        boot(wrong == 2 ? hours : 0, 2);
+        store.seconds(5);
+        store.change(store.joining(2));
+        store.seconds(5);
+
+        store.all().forEach(node -> assertRefused(store.keyspace(node).put(key(2), KEY, FOR_AN_HOUR)));
+        boot(wrong == 2 ? hours : 0, 2);
+        store.seconds(5);
+        assertRefused(store.keyspace(2).put(key(2), KEY, FOR_AN_HOUR));
+
+        store.node(wrong).skewWall(Duration.ZERO);
+        store.seconds(10);
+        store.all().forEach(node -> assertEquals(List.of("a"), read(node)));
+    }
+
+    @Test
+    void aGrownRingWhoseClocksHaveAgreedOutlastsAWrongOne() {
+        start("causal", 1, StoreKind.MAP);
+        store.grow();
+        store.seconds(5);
+
+        boot(2, 2);
+        store.seconds(10);
+
+        store.all().forEach(node -> assertEquals(List.of("a"), read(node)));
+    }
+
     private void start(String mode, int nodes, StoreKind kind) {
         store = SimulatedRing.of(nodes)
                 .storage(kind::useIn)
