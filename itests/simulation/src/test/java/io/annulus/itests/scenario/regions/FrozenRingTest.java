@@ -8,19 +8,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.admin.FeatureLevel;
-import io.annulus.api.ring.Ring;
-import io.annulus.api.ring.RingService;
 import io.annulus.api.runtime.Completion;
 import io.annulus.rig.sim.RingSetup;
 import io.annulus.rig.sim.SimulatedRegion;
 import io.annulus.rig.sim.SimulatedRegions;
 import io.annulus.simulator.SimulatedNode;
 import io.annulus.spi.ring.AgreedValues;
-import io.annulus.testkit.wiring.Seams;
 import java.time.Duration;
 import java.util.Base64;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.BeforeEach;
@@ -46,7 +41,7 @@ class FrozenRingTest {
     private static final long FIRST_CLOCK_TOKEN = 1L << 62;
 
     private final SimulatedRegions rings = new SimulatedRegions();
-    private final Map<SimulatedNode, RingService> services = new HashMap<>();
+    private final EarlierRelease earlier = new EarlierRelease();
     private AgreedValues frozen;
 
     @BeforeEach
@@ -89,19 +84,12 @@ class FrozenRingTest {
     }
 
     private SimulatedRegion atSecondLevel(String name, RingSetup setup) {
-        return rings.region(name, setup.featureLevel(FeatureLevel.SECOND).seams(new Seams() {
-            @Override
-            public RingService rings(SimulatedNode node, RingService real) {
-                services.put(node, real);
-                return real;
-            }
-        }));
+        return rings.region(name, setup.featureLevel(FeatureLevel.SECOND).seams(earlier));
     }
 
     private void takeOver(SimulatedRegion region, String name) {
         String value = frozen.get(name).orElseThrow();
-        RingService service = services.get(region.node(1));
-        region.<Ring>call(1, done -> service.agree(ring -> ring.agreed().with(name, value), done));
+        earlier.change(region, agreed -> agreed.with(name, value));
     }
 
     private long token(SimulatedRegion region, String lease) {
