@@ -9,6 +9,7 @@ import io.annulus.regions.local.LocalRing;
 import io.annulus.regions.local.Roll;
 import io.annulus.regions.message.Reply.Lag;
 import io.annulus.regions.message.Request;
+import io.annulus.support.peer.ClockRates;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -62,13 +63,13 @@ public final class CatchUps {
     }
 
     /**
-     * Waits a few seconds until this region has all that is older than an age.
+     * Waits a few seconds until this region has all that is older than an age on the sender's clocks.
      *
      * @param receiver gets why it has not, or nothing
      */
     public void reach(long ageMillis, Consumer<Optional<String>> receiver) {
         await(
-                local.now() - TimeUnit.MILLISECONDS.toNanos(ageMillis),
+                local.now() - TimeUnit.MILLISECONDS.toNanos(ClockRates.atMost(ageMillis)),
                 REACH_MILLIS,
                 Completion.of(
                         done -> receiver.accept(Optional.empty()), failure -> receiver.accept(Optional.of(obstacle))));
@@ -87,7 +88,7 @@ public final class CatchUps {
         tick();
     }
 
-    /** The other region measures its lag after the request has left, so no clocks are compared. */
+    /** The other region measures its lag after the request has left, so only the rates of the clocks matter. */
     public void tick() {
         if (isAsking || waiting.isEmpty()) {
             return;
@@ -113,7 +114,8 @@ public final class CatchUps {
             return;
         }
         String keyspace = question.keyspace();
-        boolean isAnyIdEnough = question.isForPurge() && lag.millis() < intactMillis.getAsLong() - NOTICE_MILLIS;
+        boolean isAnyIdEnough =
+                question.isForPurge() && ClockRates.atMost(lag.millis()) < intactMillis.getAsLong() - NOTICE_MILLIS;
         if (!isAnyIdEnough && !lag.holdsUnder(roll.idOf(channel.link()))) {
             obstacle = "a member of this region has started or stopped, and the full sync that follows has not ended";
             return;
@@ -136,8 +138,9 @@ public final class CatchUps {
     }
 
     private List<Waiter> reached(long askedNanos, Lag lag) {
+        long lagNanos = TimeUnit.MILLISECONDS.toNanos(ClockRates.atMost(lag.millis()));
         return waiting.keySet().stream()
-                .filter(each -> askedNanos - each.sinceNanos() >= TimeUnit.MILLISECONDS.toNanos(lag.millis()))
+                .filter(each -> askedNanos - each.sinceNanos() >= lagNanos)
                 .toList();
     }
 

@@ -1,5 +1,6 @@
 package io.annulus.regions.message;
 
+import io.annulus.support.peer.ClockRates;
 import java.util.List;
 
 /**
@@ -28,7 +29,7 @@ public record Unsent(long backlogMillis, long remoteId, List<Period> periods) {
         long backlogs = nodes.stream().mapToLong(Unsent::backlogMillis).max().orElse(0);
         return nodes.stream()
                 .flatMap(node -> node.periods().stream())
-                .filter(period -> period.endMillis() - surveyMillis <= backlogs)
+                .filter(period -> period.endMillis() - ClockRates.atMost(surveyMillis) <= ClockRates.atMost(backlogs))
                 .mapToLong(Period::beginMillis)
                 .reduce(backlogs, Math::max);
     }

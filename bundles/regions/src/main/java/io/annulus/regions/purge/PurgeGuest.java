@@ -11,6 +11,7 @@ import io.annulus.regions.message.Request;
 import io.annulus.spi.region.LinkedKeyspace;
 import io.annulus.spi.region.Links.Link;
 import io.annulus.spi.region.RegionHost;
+import io.annulus.support.peer.ClockRates;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -104,7 +105,7 @@ public record PurgeGuest(LocalRing local, RegionHost host, Holdings holdings, Jo
     }
 
     public void hints(Link link, Request.CheckHints request, Consumer<Reply> reply) {
-        long ageMillis = Math.max(0, Math.min(Integer.MAX_VALUE, request.ageMillis()));
+        long ageMillis = ClockRates.atLeast(Math.max(0, Math.min(Integer.MAX_VALUE, request.ageMillis())));
         host.hintHolders(local.now() - TimeUnit.MILLISECONDS.toNanos(ageMillis), holders -> {
             if (pins.arcs(link, request.pin()).isEmpty()) {
                 reply.accept(VOID_PIN);

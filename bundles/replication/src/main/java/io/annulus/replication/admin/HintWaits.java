@@ -5,6 +5,7 @@ import io.annulus.api.cluster.MemberStatus;
 import io.annulus.api.cluster.NodeId;
 import io.annulus.api.runtime.Completion;
 import io.annulus.replication.context.NodeContext;
+import io.annulus.support.peer.ClockRates;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
@@ -133,8 +134,9 @@ public final class HintWaits {
             }
         }
 
+        /** The least age that another node reports for an awaited hint. */
         private long ageMillis() {
-            return TimeUnit.NANOSECONDS.toMillis(node.now() - beganNanos + ageNanos);
+            return ClockRates.atLeast(TimeUnit.NANOSECONDS.toMillis(node.now() - beganNanos + ageNanos));
         }
 
         private long leftMillis() {
