@@ -43,7 +43,7 @@ class ProofScriptTest {
                 """);
         script("itests/simulation/general", """
                 echo "$1" >>~/seeds
-                printf ' 1 causal  9\\n 2 relink  %d  4\\n%d passed, 0 failed\\n' $(($1 == 1501)) "$2"
+                printf ' 1 causal  9\\n 2 relink  %d  4\\n%d passed, 0 failed\\n' $(($1 == 3501)) "$2"
                 """);
         script("benchmarks/cluster", "echo 'The report, raw results'");
         shell(0, "git init -q");
@@ -53,14 +53,14 @@ class ProofScriptTest {
 
     @Test
     void resumingRunsEachChunkOnce() throws Exception {
-        proof(0, "run seeds-1501");
+        proof(0, "run seeds-3501");
         proof(1, "run seeds-pairs", "seeds-1001 pending", "seeds-pairs pending");
 
-        proof(0, "run", "seeds-10501 passed on " + first, "0 passed on earlier commits, and 0 failed");
+        proof(0, "run", "seeds-8501 passed on " + first, "0 passed on earlier commits, and 0 failed");
 
-        assertEquals(20, Files.readAllLines(home.resolve("seeds")).size());
-        shell(0, "cat ../proof/record.tsv", "itests/simulation/general 10501 500");
-        shell(0, "cp ../proof/steps/seeds-{1001,1501}/log");
+        assertEquals(4, Files.readAllLines(home.resolve("seeds")).size());
+        shell(0, "cat ../proof/record.tsv", "itests/simulation/general 8501 2500");
+        shell(0, "cp ../proof/steps/seeds-{1001,3501}/log");
         proof(0, "repeat seeds-pairs");
         proof(1, "run seeds-pairs");
         shell(0, "cat ../proof/steps/seeds-pairs/log", "Never met: causal with relink");
