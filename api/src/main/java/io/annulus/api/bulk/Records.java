@@ -29,7 +29,7 @@ public interface Records {
     /**
      * Waits for a few seconds until {@link #read} finds the writes that stand-ins have helped to acknowledge at the keyspace's W.
      *
-     * @param age younger writes are not awaited, so a repetition can end while new hints arrive
+     * @param age writes that are younger by more than a fifth are not awaited, so a repetition can end while new hints arrive
      * @return none if it finds them all; otherwise the nodes that are silent or lack hints
      */
     default CompletionStage<Set<NodeId>> awaitStandIns(Duration age) {

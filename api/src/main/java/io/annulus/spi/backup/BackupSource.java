@@ -31,7 +31,7 @@ public interface BackupSource {
     /**
      * Waits for a few seconds until hints are delivered. The result holds for all reads that begin afterwards.
      *
-     * @param age younger writes are not awaited
+     * @param age writes that are younger by more than a fifth are not awaited
      */
     CompletionStage<Hiding> hiding(Duration age);
 

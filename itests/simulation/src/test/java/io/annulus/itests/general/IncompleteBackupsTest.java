@@ -175,6 +175,26 @@ class IncompleteBackupsTest {
     }
 
     @Test
+    void hintsFromAfterTheStartLeaveNoGapOnceTheirOwnersAreBack() {
+        SimulatedRing ring = filled(SimulatedRing.of(5));
+        ring.seconds(5);
+        ring.drop(Verb.HINT_OFFER);
+        backups.after.put("default hash", () -> {
+            for (int node : List.of(4, 5)) {
+                ring.node(node).stop();
+                ring.world.after(Duration.ofSeconds(40), ring.node(node)::restart);
+            }
+            ring.world.after(Duration.ofSeconds(3), () -> {
+                for (int i = 0; i < 20; i++) {
+                    ring.keyspace(1).put(BackupRing.bytes("late" + i), BackupRing.bytes("value"));
+                }
+            });
+        });
+
+        assertEquals(Optional.empty(), backups.create(1).fault());
+    }
+
+    @Test
     void aMemberThatIsBeingRebuiltMayAloneHoldAWriteAndIsNamed() {
         SimulatedRing ring = filled(SimulatedRing.of(3));
         ring.await(ring.annulus(1).createKeyspace("single", Map.of("reads", "3", "writes", "1")));

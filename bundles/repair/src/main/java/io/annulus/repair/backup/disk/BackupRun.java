@@ -218,7 +218,7 @@ final class BackupRun {
             if (export.mayBecomeComplete()
                     && export.generation() == node.generation(export.name()).epoch()) {
                 BackupSource.Hiding hiding = await(export.source(), now -> now.isQuorum() || export.awaits(down()));
-                export.reopenGaps(hiding, down());
+                export.reopenGaps(export.narrowest(hiding, down()), down());
             }
         }
     }

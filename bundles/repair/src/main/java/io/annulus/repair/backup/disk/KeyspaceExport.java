@@ -91,6 +91,12 @@ final class KeyspaceExport {
         return arcGaps().stream().anyMatch(gap -> down.containsAll(gap.nodes()));
     }
 
+    /** The earlier answer still holds. A later one may also name owners that lack only writes from after the backup's start. */
+    BackupSource.Hiding narrowest(BackupSource.Hiding now, Set<String> down) {
+        boolean areAllUp = now.nodes().stream().noneMatch(node -> down.contains(node.name()));
+        return areAllUp && hiding.nodes().size() < now.nodes().size() ? hiding : now;
+    }
+
     /** Has the slices with gaps read again, unless all the nodes that they name are still absent. */
     void reopenGaps(BackupSource.Hiding now, Set<String> down) {
         if (!now.isQuorum()) {
