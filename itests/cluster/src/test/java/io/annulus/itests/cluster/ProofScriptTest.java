@@ -44,6 +44,7 @@ class ProofScriptTest {
         script("itests/simulation/general", """
                 echo "$1" >>~/seeds
                 printf ' 1 causal  9\\n 2 relink  %d  4\\n%d passed, 0 failed\\n' $(($1 == 3501)) "$2"
+                [ "$1" = 3501 ]
                 """);
         script("benchmarks/cluster", "echo 'The report, raw results'");
         shell(0, "git init -q");
@@ -64,6 +65,14 @@ class ProofScriptTest {
         proof(0, "repeat seeds-pairs");
         proof(1, "run seeds-pairs");
         shell(0, "cat ../proof/steps/seeds-pairs/log", "Never met: causal with relink");
+    }
+
+    @Test
+    void aViolationFailsItsChunk() throws Exception {
+        commit("itests/simulation/general", "echo '2499 passed, 1 failed'; exit 1");
+        proof(0, "move HEAD seeds");
+
+        proof(1, "run seeds-1001", "seeds-1001 failed");
     }
 
     @Test
