@@ -2,6 +2,7 @@ package io.annulus.itests.general;
 
 import io.annulus.api.HintStatus;
 import io.annulus.api.ring.Ring;
+import io.annulus.replication.admin.StoreAnnulus;
 import io.annulus.simulator.SimulatedNode;
 import io.annulus.spi.repair.SnapshotWait;
 import io.annulus.testkit.wiring.SimulatedAnnulus;
@@ -59,8 +60,10 @@ final class Backups {
         boolean isOwed = region.serving()
                 .map(holder -> holder.annulus().orElseThrow().hints().getOrDefault(Region.idOf(node), HintStatus.NONE))
                 .anyMatch(hints -> hints.records() > 0);
+        // A node's status does not show its newest hints yet.
+        boolean mayBeOwed = stage.ledger.hasStandInAcknowledgedWithin(2 * StoreAnnulus.STATUS_MILLIS);
         node.annulus()
-                .filter(any -> isOwed)
+                .filter(any -> isOwed || mayBeOwed)
                 .ifPresent(annulus -> stage.command(
                         "the snapshot of " + node.node() + " awaits hints",
                         () -> SnapshotWait.begin(annulus, SnapshotWait.MOST_MILLIS)));

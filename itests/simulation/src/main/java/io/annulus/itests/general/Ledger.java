@@ -35,6 +35,8 @@ final class Ledger {
     /** An import may have replaced the writes that began before this time. */
     private final Map<Key, Long> overwrittenNanos = new HashMap<>();
 
+    private long standInNanos = Long.MIN_VALUE;
+
     Ledger(Stage stage) {
         this.stage = stage;
     }
@@ -63,10 +65,15 @@ final class Ledger {
                 .forEach(write.nodes::add);
         write.end = stage.tick();
         write.endNanos = stage.world.nanos();
+        standInNanos = receipt.standIns() > 0 ? write.endNanos : standInNanos;
         if (call.isCurrent()) {
             write.generation = OptionalLong.of(call.generation());
             promise(call, write, Call.overlaps(receipt), holdersOf(receipt));
         }
+    }
+
+    boolean hasStandInAcknowledgedWithin(long millis) {
+        return standInNanos >= stage.world.nanos() - millis * 1_000_000;
     }
 
     static List<String> holdersOf(Receipt receipt) {

@@ -40,6 +40,22 @@ class StaggeredSnapshotsTest {
         IntStream.range(0, KEYS).forEach(i -> assertEquals("value", nodes.get(1, "key" + i)));
     }
 
+    @Test
+    void aHintThatNoStatusShowsYetIsRestored() {
+        nodes.isolate(3);
+        nodes.seconds(10);
+        putAll();
+        nodes.world.network().heal();
+        assertTrue(nodes.all().allMatch(node -> nodes.annulus(node).hints().isEmpty()));
+
+        snapshot(3);
+        nodes.seconds(10);
+        IntStream.of(1, 2, 4).forEach(this::snapshot);
+        restore();
+
+        IntStream.range(0, KEYS).forEach(i -> assertEquals("value", nodes.get(1, "key" + i)));
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aNodeThatGainedArcsAfterItsSnapshotDoesNotCount(boolean isDuringJob) {
