@@ -17,6 +17,7 @@ import io.annulus.spi.repair.Span;
 import io.annulus.support.scan.PageReader;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 
@@ -156,10 +157,45 @@ final class RangePass {
                 span.lastKey(),
                 told,
                 maxBytes);
-        copier.asking().copies().ask(source.member(), Asking.TIMEOUT.millis(source.silences()), request, reply -> {
+        send(request, reply -> {
             reply.ifPresent(any -> copier.answeredAfter(environment.now() - askedNanos));
             take(own, hashes, maxBytes, reply);
         });
+    }
+
+    private void send(LongFunction<Message> request, Consumer<Optional<CopyReply>> receiver) {
+        long generation = sourceGeneration();
+        source.runsAs(generation);
+        LongFunction<Message> watched = id -> {
+            if (source.silences() > 0) {
+                endAtRestart(id, generation, () -> receiver.accept(Optional.empty()));
+            }
+            return request.apply(id);
+        };
+        copier.asking().copies().ask(source.member(), Asking.TIMEOUT.millis(source.silences()), watched, receiver);
+    }
+
+    /** A source that restarts has lost the request, whose timeout may be minutes away. */
+    private void endAtRestart(long id, long generation, Runnable lost) {
+        environment.loop().schedule(TimeUnit.MILLISECONDS.toNanos(Asking.TIMEOUT.firstMillis()), () -> {
+            if (!copier.asking().copies().isAwaited(id)) {
+                return;
+            }
+            if (sourceGeneration() == generation) {
+                endAtRestart(id, generation, lost);
+            } else {
+                copier.asking().copies().forget(id);
+                lost.run();
+            }
+        });
+    }
+
+    private long sourceGeneration() {
+        return environment
+                .membership()
+                .member(source.member().node())
+                .map(view -> view.member().generation())
+                .orElse(0L);
     }
 
     private void take(Page own, List<Long> hashes, int maxBytes, Optional<CopyReply> answer) {

@@ -46,6 +46,7 @@ final class SourceCopy {
     private int failures;
     private int unexplained;
     private int silences;
+    private long generation;
     private int rounds = 1;
     private long notBeforeNanos = Long.MIN_VALUE;
     private String problem = "";
@@ -83,6 +84,12 @@ final class SourceCopy {
     /** Requests that it has not answered since it last gave a page; refusals in between say nothing of how long that takes. */
     int silences() {
         return silences;
+    }
+
+    /** Silences from before its last start say nothing of how long a reply takes. */
+    void runsAs(long newGeneration) {
+        silences = generation == newGeneration ? silences : 0;
+        generation = newGeneration;
     }
 
     /** How often its copying has begun at the front. */
