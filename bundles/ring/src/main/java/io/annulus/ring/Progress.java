@@ -90,6 +90,9 @@ final class Progress {
         } catch (IllegalStateException unlikeConfigurations) {
             return Optional.of(unlikeConfigurations.getMessage());
         }
+        if (waitsForTheDead(ring)) {
+            return Optional.of("a new owner was declared dead, so a new job is about to make these changes without it");
+        }
         return move.isSwitched()
                 ? readersOfOldOwners(ring, move, replies, nowNanos)
                 : lackingCopies(ring.value().layout(), replies);
@@ -136,7 +139,8 @@ final class Progress {
                         .findFirst();
                 if (reply.isEmpty()) {
                     lacking.add(node + " must stream '" + keyspace
-                            + "' but is down or has lost its data directory; start it, or cancel the job");
+                            + "' but is down or has lost its data directory; start it, or cancel the job"
+                            + " (for a member that is permanently lost, run kv:replace or kv:remove instead)");
                 } else if (reply.get().complete().stream()
                         .map(layout::quorumOf)
                         .noneMatch(keyspaces.get(keyspace)::equals)) {
