@@ -4,12 +4,14 @@ import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.RingChange;
 import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.RingState;
+import io.annulus.spi.ring.RestoreRecords;
 import io.annulus.testkit.wiring.SimulatedAnnulus;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** Starts spare nodes with {@code join = auto}, and checks that they join, respect an open plan, and never come back by themselves. */
@@ -121,6 +123,7 @@ final class AutoJoins {
         private final Region region;
         private final Map<Long, Integer> counts = new HashMap<>();
         private List<Long> present = List.of();
+        private Set<String> restores = Set.of();
         private long epoch;
         private int rewinds;
 
@@ -134,16 +137,26 @@ final class AutoJoins {
             // back.
             if (rewinds != region.era + region.lineage) {
                 rewinds = region.era + region.lineage;
-                epoch = 0;
-                counts.clear();
-                present = List.of();
+                forget();
             }
             region.ring()
                     .filter(ring -> ring.epoch() > epoch && !region.settings.keys.containsKey(Redeploys.SETTING))
                     .ifPresent(this::count);
         }
 
+        private void forget() {
+            epoch = 0;
+            counts.clear();
+            present = List.of();
+        }
+
         private void count(Ring ring) {
+            // Until the restore is recorded, a later snapshot can show a ring that the record then discards.
+            Set<String> recorded = ring.agreed().under(RestoreRecords.PREFIX).keySet();
+            if (!restores.containsAll(recorded)) {
+                forget();
+            }
+            restores = recorded;
             for (RingMember member : ring.members()) {
                 if (!present.contains(member.storeId())
                         && counts.merge(member.storeId(), 1, Integer::sum)
