@@ -75,6 +75,9 @@ final class Region {
     /** The nodes that the operator has tried to add, once for each attempt. */
     final List<NodeId> invited = new ArrayList<>();
 
+    /** The nodes that were decommissioned below feature level 4. An earlier release ends such a job before the handover. */
+    final List<NodeId> earlyLeavers = new ArrayList<>();
+
     private final Stage stage;
     private long lossNanos = Long.MIN_VALUE / 2;
 

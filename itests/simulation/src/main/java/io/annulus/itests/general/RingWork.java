@@ -57,6 +57,8 @@ final class RingWork {
                 .filter(any -> region.canSpareOwner() && region.isRepaired())
                 .map(member -> new RingChange.Leave(member.node()))
                 .filter(change -> commit(region, false, List.of(change)));
+        leave.filter(any -> !region.isAt(FeatureLevel.FOURTH))
+                .ifPresent(change -> region.earlyLeavers.add(change.node()));
         leave.filter(any -> region.isAt(FeatureLevel.FOURTH) && stage.oneIn(2))
                 .ifPresent(change -> followAndDiscard(region, change));
         return leave.isPresent();
@@ -167,8 +169,18 @@ final class RingWork {
             free(region).ifPresent(node -> commit(region, true, List.of(new RingChange.Join(node))));
         }
         return lost.isEmpty()
+                && !awaitsCleanup(region, ring)
                 && open.filter(List::isEmpty).isPresent()
                 && region.present().allMatch(node -> Region.ringOf(node).epoch() == ring.epoch());
+    }
+
+    /** The manuals of earlier releases have the operator wait for a decommissioned node's cleanup. */
+    private static boolean awaitsCleanup(Region region, Ring ring) {
+        return region.earlyLeavers.stream()
+                .filter(node -> ring.members().stream()
+                        .noneMatch(member -> member.node().equals(node)))
+                .flatMap(node -> region.node(node).repairs().stream())
+                .anyMatch(repairs -> repairs.cleanup().pending() > 0);
     }
 
     private void tend(Region region, Topology topology, RingJob job) {

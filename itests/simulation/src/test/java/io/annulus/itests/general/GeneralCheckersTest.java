@@ -83,6 +83,18 @@ class GeneralCheckersTest {
 
     @Tag("thorough")
     @Test
+    void aJoinThatARestoreHasRewoundIsNoReturn() {
+        assertEquals(List.of(), GeneralRun.of(Plan.of(3_102_047), Seams.NONE).violations());
+    }
+
+    @Tag("thorough")
+    @Test
+    void aDecommissionThatAnEarlierReleaseEndsIsFollowedByTheHandover() {
+        assertEquals(List.of(), GeneralRun.of(Plan.of(3_106_270), Seams.NONE).violations());
+    }
+
+    @Tag("thorough")
+    @Test
     void aFeedThatHidesItsGaps() {
         assertFound(
                 "nor a gap",
