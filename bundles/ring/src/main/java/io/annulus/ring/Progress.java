@@ -140,7 +140,7 @@ final class Progress {
                 if (reply.isEmpty()) {
                     lacking.add(node + " must stream '" + keyspace
                             + "' but is down or has lost its data directory; start it, or cancel the job"
-                            + " (for a member that is permanently lost, run kv:replace or kv:remove instead)");
+                            + " (if its data is permanently lost, run kv:replace or kv:remove instead)");
                 } else if (reply.get().complete().stream()
                         .map(layout::quorumOf)
                         .noneMatch(keyspaces.get(keyspace)::equals)) {
