@@ -57,8 +57,7 @@ final class RingWork {
                 .filter(any -> region.canSpareOwner() && region.isRepaired())
                 .map(member -> new RingChange.Leave(member.node()))
                 .filter(change -> commit(region, false, List.of(change)));
-        leave.filter(any -> !region.isAt(FeatureLevel.FOURTH))
-                .ifPresent(change -> region.earlyLeavers.add(change.node()));
+        leave.filter(any -> !region.settings.isUpgraded).ifPresent(change -> region.earlyLeavers.add(change.node()));
         leave.filter(any -> region.isAt(FeatureLevel.FOURTH) && stage.oneIn(2))
                 .ifPresent(change -> followAndDiscard(region, change));
         return leave.isPresent();
@@ -168,6 +167,7 @@ final class RingWork {
         if (open.filter(List::isEmpty).isPresent() && region.reports("copies")) {
             free(region).ifPresent(node -> commit(region, true, List.of(new RingChange.Join(node))));
         }
+        region.earlyLeavers.removeIf(new Leavers(ring.agreed())::include);
         return lost.isEmpty()
                 && !awaitsCleanup(region, ring)
                 && open.filter(List::isEmpty).isPresent()
