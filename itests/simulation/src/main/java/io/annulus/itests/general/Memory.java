@@ -30,9 +30,14 @@ final class Memory {
         return copy;
     }
 
+    /** Notes the generation of the first call in its region and keyspace, and returns it. */
+    long begin(Call call) {
+        return generations.computeIfAbsent(List.of(call.region().name, call.space()), any -> call.generation());
+    }
+
     /** Whether it binds a call: no data was lost or replaced during the call, or truncated since the memory began. */
     boolean binds(Call call) {
-        long first = generations.computeIfAbsent(List.of(call.region().name, call.space()), any -> call.generation());
+        long first = begin(call);
         return stage.upsets.isQuietSince(call.start())
                 && call.isCurrent()
                 && call.region().writtenOff.isEmpty()

@@ -42,6 +42,8 @@ final class Watcher implements Workload {
         subscribed = Call.at(stage, region, key.space());
         subscription = subscribed.map(call -> {
             Memory memory = new Memory(stage, "watch");
+            // The first result may be read before a truncation and delivered after it.
+            memory.begin(call);
             return call.keyspace().watch(key.bytes(), (same, now) -> {
                 stage.met.add(Ingredient.WATCHES);
                 last = Optional.of(Call.texts(now.values()));

@@ -95,6 +95,12 @@ class GeneralCheckersTest {
 
     @Tag("thorough")
     @Test
+    void aWatchThatBeginsDuringATruncationDoesNotGoBack() {
+        assertEquals(List.of(), GeneralRun.of(Plan.of(3_109_599), Seams.NONE).violations());
+    }
+
+    @Tag("thorough")
+    @Test
     void aFeedThatHidesItsGaps() {
         assertFound(
                 "nor a gap",
