@@ -3,6 +3,7 @@ package io.annulus.regions.purge;
 import io.annulus.api.admin.FeatureLevel;
 import io.annulus.regions.link.CatchUps;
 import io.annulus.regions.link.Channel;
+import io.annulus.regions.link.ForeignMarks;
 import io.annulus.regions.link.LinkChanges;
 import io.annulus.regions.local.LocalRing;
 import io.annulus.spi.region.LinkedKeyspace;
@@ -72,7 +73,14 @@ public final class JointPurges {
             return;
         }
         if (keyspace.announcedPurgeMillis() >= millis) {
-            receiver.accept(Optional.empty());
+            // The leader would go on to store a later time in the sender, so that the check of a mark never ends.
+            receiver.accept(senders.stream()
+                    .filter(link -> link.sends(name)
+                            && ForeignMarks.of(local.agreed(), link.region(), name)
+                                    .isPresent())
+                    .findFirst()
+                    .map(link -> "region " + all.name() + " waits for a full sync in which region " + link.region()
+                            + " checks its records"));
             return;
         }
         if (millis > local.wallMillis() - keepMillis / 2) {

@@ -101,6 +101,12 @@ class GeneralCheckersTest {
 
     @Tag("thorough")
     @Test
+    void aRegionWithValuesOfAThirdOneCatchesUpWhilePurgesAreTried() {
+        assertEquals(List.of(), GeneralRun.of(Plan.of(3_108_786), Seams.NONE).violations());
+    }
+
+    @Tag("thorough")
+    @Test
     void aFeedThatHidesItsGaps() {
         assertFound(
                 "nor a gap",
