@@ -3,7 +3,6 @@ package io.annulus.regions.purge;
 import io.annulus.api.admin.FeatureLevel;
 import io.annulus.regions.link.CatchUps;
 import io.annulus.regions.link.Channel;
-import io.annulus.regions.link.ForeignMarks;
 import io.annulus.regions.link.LinkChanges;
 import io.annulus.regions.local.LocalRing;
 import io.annulus.spi.region.LinkedKeyspace;
@@ -48,7 +47,8 @@ public final class JointPurges {
     }
 
     /**
-     * Checks that the keyspace may be purged up to a time.
+     * Checks that the keyspace may be purged up to a time. This region must catch up even if it has that time already, because the leader
+     * then stores a later one in other regions. If only they took it, each attempt would restart this region's full sync.
      *
      * @param receiver gets why not, or nothing
      */
@@ -72,18 +72,7 @@ public final class JointPurges {
                     "region " + all.name() + " has not caught up since it was restored or its link was added again"));
             return;
         }
-        if (keyspace.announcedPurgeMillis() >= millis) {
-            // The leader would go on to store a later time in the sender, so that the check of a mark never ends.
-            receiver.accept(senders.stream()
-                    .filter(link -> link.sends(name)
-                            && ForeignMarks.of(local.agreed(), link.region(), name)
-                                    .isPresent())
-                    .findFirst()
-                    .map(link -> "region " + all.name() + " waits for a full sync in which region " + link.region()
-                            + " checks its records"));
-            return;
-        }
-        if (millis > local.wallMillis() - keepMillis / 2) {
+        if (millis > Math.max(keyspace.announcedPurgeMillis(), local.wallMillis() - keepMillis / 2)) {
             receiver.accept(Optional.of("the clocks of the regions are too far apart"));
             return;
         }

@@ -91,8 +91,21 @@ class PurgeGuestTest {
         confirm(OptionalLong.of(oldMillis));
         east.answer(Request.AskLag.class, new Lag(TestHost.KEEP_MILLIS / 4, 0));
         assertEquals(oldMillis, east.host.purgedMillis);
-        confirm(OptionalLong.of(oldMillis));
-        assertEquals(Collections.nCopies(2, new Reply.Purgeable(pin(), List.of())), replies);
+        assertEquals(List.of(new Reply.Purgeable(pin(), List.of())), replies);
+    }
+
+    @Test
+    void aRegionThatWouldRefuseALaterTimeAlsoRefusesTheOneThatItHas() {
+        long futureMillis = east.local.wallMillis() + 60_000;
+        east.host.purgedMillis = futureMillis;
+        confirm(OptionalLong.of(futureMillis));
+        east.answer(Request.AskLag.class, new Lag(TestHost.KEEP_MILLIS, 0));
+        east.seconds(6);
+        TestRegion.assertHas(replies.remove(0).why(), "region east has not caught up with region west");
+
+        confirm(OptionalLong.of(futureMillis));
+        east.answer(Request.AskLag.class, new Lag(0, 0));
+        assertEquals(List.of(new Reply.Purgeable(pin(), List.of())), replies);
     }
 
     @Test
