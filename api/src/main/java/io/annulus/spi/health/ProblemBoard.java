@@ -17,6 +17,7 @@ public final class ProblemBoard {
     private final List<Supplier<List<Problem>>> sources = new CopyOnWriteArrayList<>();
     private final List<Supplier<Map<String, Long>>> meters = new CopyOnWriteArrayList<>();
     private final List<Supplier<List<String>>> waits = new CopyOnWriteArrayList<>();
+    private final List<Supplier<List<String>>> stopObjections = new CopyOnWriteArrayList<>();
 
     /**
      * Adds a source until it is cancelled.
@@ -38,6 +39,16 @@ public final class ProblemBoard {
     public Cancellable addWaits(Supplier<List<String>> source) {
         waits.add(source);
         return () -> waits.remove(source);
+    }
+
+    /** The same for reasons to keep the node running that the ring does not show. They raise no alert. */
+    public Cancellable addStopObjections(Supplier<List<String>> source) {
+        stopObjections.add(source);
+        return () -> stopObjections.remove(source);
+    }
+
+    List<String> stopObjections() {
+        return stopObjections.stream().flatMap(source -> source.get().stream()).toList();
     }
 
     /** What the node is waiting for now. */

@@ -26,6 +26,7 @@ final class StopCheck {
     private final List<KeyspaceSettings> keyspaces;
     private final boolean isAdmitted;
     private final boolean isDisposable;
+    private final List<String> reported;
 
     /** The other members that are down, suspect, in maintenance or without their data. */
     private final Set<NodeId> unavailable = new TreeSet<>();
@@ -37,6 +38,7 @@ final class StopCheck {
         this.self = annulus.status().self().node();
         this.isDisposable =
                 new Disposables(ring.agreed()).include(annulus.status().self().storeId());
+        this.reported = annulus instanceof Monitored node ? node.board().stopObjections() : List.of();
         this.keyspaces = annulus.keyspaces();
         List<MemberView> views = annulus.members();
         Owners owners = Owners.of(ring, views);
@@ -54,7 +56,7 @@ final class StopCheck {
     }
 
     List<String> objections() {
-        List<String> found = new ArrayList<>();
+        List<String> found = new ArrayList<>(reported);
         if (new Leavers(ring.agreed()).include(self)) {
             found.add("the node is handing over its data; kv:jobs shows the progress");
         }

@@ -1,16 +1,19 @@
 package io.annulus.spi.region;
 
+import io.annulus.api.cluster.NodeId;
 import io.annulus.api.ring.Ring;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.SystemStore;
+import io.annulus.spi.identity.Lineage;
 import io.annulus.spi.ring.Leavers;
 import java.nio.ByteBuffer;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 
 /**
  * The last topology change after which this node was found to hold no records of arcs that it does not own. Value {@code handed-over} of the system store: the
  * {@linkplain io.annulus.api.ring.Ring#settledEpoch settled epoch} as a big-endian i64. Before the first such finding, it is the complement of the
- * settled epoch of a ring in which the node was a member. It is written when the node goes, and while the ring has links or {@link Leavers}. Event loop only.
+ * settled epoch of a ring in which the node was a member. It is written once the node has left, and while the ring has links or {@link Leavers}. Event loop only.
  */
 public final class HandedOver {
     private static final String NAME = "handed-over";
@@ -24,12 +27,20 @@ public final class HandedOver {
     }
 
     /** Call it again and again; after a failure, which the storage engine reports, the next call tries again. */
-    public static void note(SystemStore system, Ring ring) {
+    public static void note(SystemStore system, Ring ring, boolean isFormerMember) {
         if (!epoch(system).equals(OptionalLong.of(ring.settledEpoch()))
-                && (Links.existIn(ring.agreed())
+                && (isFormerMember
+                        || Links.existIn(ring.agreed())
                         || !new Leavers(ring.agreed()).jobs().isEmpty())) {
             write(system, ring.settledEpoch());
         }
+    }
+
+    /** Whether the node is outside the ring, with a data directory that has belonged to a member. */
+    public static boolean isFormerMember(Ring ring, NodeId self, Lineage lineage) {
+        return lineage.admittedId() != Lineage.NEVER
+                && Stream.concat(ring.members().stream(), ring.targetMembers().stream())
+                        .noneMatch(member -> member.node().equals(self));
     }
 
     /** Tells this node from a new one, in case it leaves and joins again before its first handover. */

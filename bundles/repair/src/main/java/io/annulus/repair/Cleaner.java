@@ -40,7 +40,13 @@ final class Cleaner {
      * @param inVain attempts in a row that dropped nothing
      */
     private record Attempt(
-            boolean wasServed, int pending, String problem, boolean isFinal, int inVain, long nextNanos) {}
+            boolean wasServed, int pending, String problem, boolean isFinal, int inVain, long nextNanos) {
+
+        /** At feature level 1, an attempt is final whatever it leaves. */
+        boolean isClean() {
+            return isFinal && pending == 0 && problem.isEmpty();
+        }
+    }
 
     private final RepairEnvironment environment;
     private final Calls<HandoverReply> requests;
@@ -126,8 +132,14 @@ final class Cleaner {
             if (!names.isEmpty()
                     && ring.get().movement().isEmpty()
                     && attempts.keySet().containsAll(names)
-                    && attempts.values().stream().allMatch(Attempt::isFinal)) {
-                HandedOver.note(environment.storage().system(), ring.get());
+                    && attempts.values().stream().allMatch(Attempt::isClean)) {
+                HandedOver.note(
+                        environment.storage().system(),
+                        ring.get(),
+                        HandedOver.isFormerMember(
+                                ring.get(),
+                                environment.self(),
+                                environment.storage().lineage()));
             }
             keyspaces.stream()
                     .filter(keyspace -> isDue(keyspace.name()))

@@ -204,7 +204,7 @@ final class RequestPath {
         mayHoldHints = () -> !HintStore.isEmpty(hints.status().with(held.status()));
         forgetter = new Forgetter(node, records, retention, age, mayHoldHints, horizon, annulus::askViews);
         handoff = newHandoff(held);
-        leaveReport = new LeaveReport(node, environment.rings(), storage.system(), mayHoldHints);
+        leaveReport = new LeaveReport(node, environment.rings(), storage, mayHoldHints);
         annulus.connect(forgetter::status, hints, handoff.held(), reads);
         catchUp = newCatchUp(journal);
         regionHost = newRegionHost(retention, held);
@@ -319,6 +319,7 @@ final class RequestPath {
 
     void start() {
         routes.add(node.runtime().problems().addWaits(() -> clockWait.waits(annulus)));
+        routes.add(node.runtime().problems().addStopObjections(leaveReport::stopObjections));
         local.register(routes, keeper);
         reads.register(routes);
         outcomes.register(routes);
@@ -393,6 +394,7 @@ final class RequestPath {
         operations.readForIds();
         state.ring().ifPresent(reads::onRing);
         state.ring().ifPresent(handoff::onRing);
+        leaveReport.refreshObjections();
     }
 
     /**

@@ -10,6 +10,7 @@ import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.RingPlan;
 import io.annulus.api.ring.RingState;
 import io.annulus.api.ring.Topology;
+import io.annulus.spi.health.HealthVerdict;
 import io.annulus.spi.ring.Leavers;
 import io.annulus.testkit.wiring.SimulatedAnnulus;
 import java.time.Duration;
@@ -169,18 +170,18 @@ final class RingWork {
         }
         region.earlyLeavers.removeIf(new Leavers(ring.agreed())::include);
         return lost.isEmpty()
-                && !awaitsCleanup(region, ring)
+                && !awaitsHandover(region, ring)
                 && open.filter(List::isEmpty).isPresent()
                 && region.present().allMatch(node -> Region.ringOf(node).epoch() == ring.epoch());
     }
 
-    /** The manuals of earlier releases have the operator wait for a decommissioned node's cleanup. */
-    private static boolean awaitsCleanup(Region region, Ring ring) {
+    /** No job waits for the handover of these nodes, so the operator asks them. */
+    private static boolean awaitsHandover(Region region, Ring ring) {
         return region.earlyLeavers.stream()
                 .filter(node -> ring.members().stream()
                         .noneMatch(member -> member.node().equals(node)))
-                .flatMap(node -> region.node(node).repairs().stream())
-                .anyMatch(repairs -> repairs.cleanup().pending() > 0);
+                .flatMap(node -> region.node(node).annulus().stream())
+                .anyMatch(annulus -> !HealthVerdict.notStoppable(annulus).isEmpty());
     }
 
     private void tend(Region region, Topology topology, RingJob job) {

@@ -5,11 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.api.WriteOptions;
+import io.annulus.api.admin.FeatureLevel;
 import io.annulus.api.ring.Movement;
 import io.annulus.api.ring.RingChange;
 import io.annulus.api.ring.RingJob;
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.rig.sim.SimulatedRing;
+import io.annulus.spi.health.HealthVerdict;
 import java.time.Duration;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -95,6 +97,42 @@ class DecommissionTest {
         assertEquals(RingJob.State.DONE, job(job).state());
         assertEquals(3, nodes.ring(1).members().size());
         IntStream.range(0, 20).forEach(i -> assertEquals("value", nodes.get(1, "key" + i)));
+    }
+
+    @Test
+    void nodeWhoseJobAnEarlierReleaseEndedObjectsToItsStopUntilItHasHandedOver() {
+        SimulatedRing old = unitRing(1, 4).featureLevel(FeatureLevel.THIRD).start();
+        IntStream.range(0, 20).forEach(i -> old.put(1, "key" + i, "value", WriteOptions.quorum()));
+        old.commitUnforced(new RingChange.Leave(old.id(4)));
+        old.until(() -> old.ring(4).members().size() == 3);
+        old.node(3).crash();
+        assertEquals(Map.of(), old.ring(4).agreed().under("leaver/"));
+
+        old.installNewest();
+        old.node(4).stop();
+        old.node(4).restart();
+        old.until(() -> old.serves(4));
+        for (int second = 0; second < 20; second++) {
+            assertTrue(HealthVerdict.notStoppable(old.annulus(4)).toString().contains("only copy"), second + " s");
+            old.seconds(1);
+        }
+
+        old.node(3).restart();
+        old.until(() -> HealthVerdict.notStoppable(old.annulus(4)).isEmpty());
+        assertEquals(0, old.repairs(4).cleanup().pending());
+    }
+
+    @Test
+    void nodeThatLeftAtTheFirstLevelObjectsToItsStopUntilTheUpgradeLetsItHandOver() {
+        SimulatedRing old = unitRing(1, 4).featureLevel(FeatureLevel.FIRST).start();
+        IntStream.range(0, 20).forEach(i -> old.put(1, "key" + i, "value", WriteOptions.quorum()));
+        old.commitUnforced(new RingChange.Leave(old.id(4)));
+        old.seconds(60);
+        assertTrue(HealthVerdict.notStoppable(old.annulus(4)).toString().contains("only copy"));
+
+        old.upgrade();
+        old.until(() -> HealthVerdict.notStoppable(old.annulus(4)).isEmpty());
+        assertEquals(0, old.repairs(4).cleanup().pending());
     }
 
     private long leaveWhileDown(int down) {
