@@ -18,9 +18,13 @@ final class KnownAddresses implements Seams {
 
     private final Map<SimulatedNode, List<Endpoint>> seedsAtStart = new HashMap<>();
 
+    /** {@code Annulus.members()} would add the ring's addresses, which a possible clone must not use. */
+    private final Map<SimulatedNode, Membership> gossip = new HashMap<>();
+
     @Override
     public Membership membership(SimulatedNode node, Membership real) {
         seedsAtStart.put(node, node.settings().seeds());
+        gossip.put(node, real);
         return real;
     }
 
@@ -44,7 +48,7 @@ final class KnownAddresses implements Seams {
     }
 
     private boolean knows(SimulatedAnnulus node, SimulatedAnnulus other) {
-        Stream<Endpoint> gossiped = node.annulus().orElseThrow().members().stream()
+        Stream<Endpoint> gossiped = gossip.get(node.node()).members().stream()
                 .map(view -> view.member().endpoint());
         Ring ring = Region.ringOf(node);
         Stream<Endpoint> placed = Stream.concat(ring.members().stream(), ring.targetMembers().stream())

@@ -107,6 +107,12 @@ class GeneralCheckersTest {
 
     @Tag("thorough")
     @Test
+    void aFounderThatMayBeACloneIsFoundThroughTheCorrectedSeedsOfAnotherNode() {
+        assertEquals(List.of(), GeneralRun.of(Plan.of(3_112_971), Seams.NONE).violations());
+    }
+
+    @Tag("thorough")
+    @Test
     void aFeedThatHidesItsGaps() {
         assertFound(
                 "nor a gap",
