@@ -28,6 +28,7 @@ final class SimulatedIntegrity implements Integrity {
     private final Map<String, SimulatedTable> tables;
     private final Doubts doubts;
     private final List<DamageListener> listeners = new ArrayList<>();
+    private List<QuarantinedRange> reported = List.of();
 
     SimulatedIntegrity(SimulatedDisk disk, SimulatedLoop loop, Map<String, SimulatedTable> tables, Doubts doubts) {
         this.doubts = doubts;
@@ -55,13 +56,27 @@ final class SimulatedIntegrity implements Integrity {
     public Cancellable listen(DamageListener listener) {
         DamageListener added = listener::onDamage;
         listeners.add(added);
-        List<QuarantinedRange> open = quarantined();
+        tell(added, quarantined());
+        return () -> listeners.remove(added);
+    }
+
+    /** Tells the listeners of the ranges that were not quarantined at the last call. */
+    void reportNew() {
+        List<QuarantinedRange> now = quarantined();
+        List<QuarantinedRange> found =
+                now.stream().filter(range -> !reported.contains(range)).toList();
+        reported = now;
+        if (!found.isEmpty()) {
+            listeners.forEach(listener -> tell(listener, found));
+        }
+    }
+
+    private void tell(DamageListener listener, List<QuarantinedRange> ranges) {
         loop.execute(() -> {
-            if (listeners.contains(added)) {
-                open.forEach(added::onDamage);
+            if (listeners.contains(listener)) {
+                ranges.forEach(listener::onDamage);
             }
         });
-        return () -> listeners.remove(added);
     }
 
     @Override
@@ -135,6 +150,7 @@ final class SimulatedIntegrity implements Integrity {
     /** Done at once: there are no bytes to be read. */
     @Override
     public Job verify(long bytesPerSecond) {
+        reportNew();
         return new DoneJob(loop, 1, "verification");
     }
 

@@ -70,7 +70,9 @@ public final class SimulatedStorage implements StorageEngine {
 
     @Override
     public Table openTable(TableSpec spec) {
-        return tables.computeIfAbsent(spec.name(), name -> new SimulatedTable(this, disk, spec));
+        Table table = tables.computeIfAbsent(spec.name(), name -> new SimulatedTable(this, disk, spec));
+        integrity.reportNew();
+        return table;
     }
 
     @Override
