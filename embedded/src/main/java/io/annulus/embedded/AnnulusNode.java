@@ -338,6 +338,7 @@ public final class AnnulusNode implements AutoCloseable {
                 membership,
                 rings.service(),
                 storage.system(),
+                storage.integrity(),
                 versioning,
                 replication.regionHost(),
                 network,

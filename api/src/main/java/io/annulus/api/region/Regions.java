@@ -76,7 +76,7 @@ public interface Regions {
 
     /**
      * Waits until this region has every write that another one had acknowledged before the call and still has. All members there must be up, and their hints
-     * delivered. After a member of this region has started or stopped, it also waits for a full sync, because the member may have been restored.
+     * delivered. After a member of this region has started, stopped or repaired corrupt records, it also waits for a full sync, because it may have lost writes.
      *
      * @return the region's name; fails with an {@link io.annulus.api.UnavailableException} after the timeout
      */

@@ -42,6 +42,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** The first of three nodes of region east, with a link to west that is up, in virtual time. The test plays the members and the other region. */
@@ -76,6 +78,10 @@ public final class TestRegion {
     /** By member, its reply to all but a roll call. One without an entry is silent. */
     public final Map<Integer, Reply> memberReplies = new HashMap<>();
 
+    /** How a member replies to a roll call. */
+    public BiConsumer<Integer, Consumer<Reply>> onRollCall =
+            (index, reply) -> reply.accept(new Presence(index, ring().epoch(), false));
+
     public final List<Request> memberRequests = new ArrayList<>();
     public final Link link;
     public Channel channel;
@@ -91,7 +97,7 @@ public final class TestRegion {
             SimulatedNode each = world.nodes().get(i);
             each.run(() -> (index == 0 ? members : new Members(localRing(each))).serve((from, request, reply) -> {
                 if (request instanceof Request.RollCall) {
-                    reply.accept(new Presence(index, ring().epoch(), false));
+                    onRollCall.accept(index, reply);
                 } else {
                     memberRequests.add(request);
                     Optional.ofNullable(memberReplies.get(index)).ifPresent(reply);
@@ -106,7 +112,7 @@ public final class TestRegion {
             catchUps = new CatchUps(
                     local,
                     channel,
-                    new Roll(local, members),
+                    new Roll(local, members, () -> 1),
                     name -> Optional.empty(),
                     new Request.AskLag("carts", true),
                     () -> intactMillis);

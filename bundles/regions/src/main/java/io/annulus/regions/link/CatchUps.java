@@ -3,6 +3,7 @@ package io.annulus.regions.link;
 import io.annulus.api.OverloadedException;
 import io.annulus.api.Receipt;
 import io.annulus.api.UnavailableException;
+import io.annulus.api.cluster.NodeId;
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.Completion;
 import io.annulus.regions.local.LocalRing;
@@ -97,9 +98,9 @@ public final class CatchUps {
         isAsking = true;
         channel.ask(question, reply -> {
             if (reply instanceof Lag lag && !reached(askedNanos, lag).isEmpty()) {
-                roll.call(() -> {
+                roll.call(silent -> {
                     isAsking = false;
-                    complete(askedNanos, lag);
+                    complete(askedNanos, lag, silent);
                 });
             } else {
                 obstacle = reply instanceof Lag known ? describe(known) : reply.why();
@@ -108,7 +109,7 @@ public final class CatchUps {
         });
     }
 
-    private void complete(long askedNanos, Lag lag) {
+    private void complete(long askedNanos, Lag lag, List<NodeId> silent) {
         if (local.obstacle().isPresent()) {
             obstacle = local.obstacle().get();
             return;
@@ -116,8 +117,13 @@ public final class CatchUps {
         String keyspace = question.keyspace();
         boolean isAnyIdEnough =
                 question.isForPurge() && ClockRates.atMost(lag.millis()) < intactMillis.getAsLong() - NOTICE_MILLIS;
+        if (!isAnyIdEnough && !silent.isEmpty()) {
+            obstacle = "members " + silent + " of this region are up but do not reply";
+            return;
+        }
         if (!isAnyIdEnough && !lag.holdsUnder(roll.idOf(channel.link()))) {
-            obstacle = "a member of this region has started or stopped, and the full sync that follows has not ended";
+            obstacle =
+                    "a member of this region has started or stopped, or has repaired corrupt records, and the full sync that follows has not ended";
             return;
         }
         Optional<String> missing = (keyspace.isEmpty() ? channel.link().received() : List.of(keyspace))

@@ -12,30 +12,37 @@ import io.annulus.regions.message.Request;
 import io.annulus.regions.message.Utf8;
 import io.annulus.spi.region.Links.Link;
 import io.annulus.support.loop.Steps;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
 /**
- * The incarnations of the members that are up. A region can lose what it has confirmed only if a member stops, starts or is declared dead, and no stored value can
+ * The incarnations of the members that are up. A region can lose what it has confirmed only if a member stops, starts, repairs corrupt records or is declared dead, and no stored value can
  * prove that it has not, because a restore rolls that back too. So a confirmation holds only under the {@linkplain #idOf id} with which it was given.
  * For a member that runs the second release, the generation in gossip stands in for the incarnation; it can repeat after a restore. Owned by the event loop.
  */
 public final class Roll {
     private static final long RECHECK_MILLIS = 1_000;
 
-    /** An incarnation, and what gossip said of the member when it was asked. */
-    private record Answer(long incarnation, long generation) {}
+    /** An incarnation, what gossip said of the member when it was asked, and the incarnation of this node that it was told. */
+    private record Answer(long incarnation, long generation, long told) {}
 
     private final LocalRing local;
     private final Members members;
-    private final long incarnation;
+    private final LongSupplier incarnation;
     private final Map<NodeId, Answer> answers = new HashMap<>();
     private final Set<NodeId> asking = new HashSet<>();
+
+    /** By member, the incarnation in its last call. */
+    private final Map<NodeId, Long> callers = new HashMap<>();
+
     private long mark;
     private long recheckedNanos;
     private int turn;
@@ -44,16 +51,17 @@ public final class Roll {
     private List<MemberView> seenViews = List.of();
 
     private long seenEpoch = -1;
+    private long seenIncarnation;
 
-    public Roll(LocalRing local, Members members) {
+    public Roll(LocalRing local, Members members, LongSupplier incarnation) {
         this.local = local;
         this.members = members;
         this.recheckedNanos = local.now();
-        this.incarnation = local.runtime().random().nextLong();
+        this.incarnation = incarnation;
     }
 
     public long incarnation() {
-        return incarnation;
+        return incarnation.getAsLong();
     }
 
     /** The id of this region's side of a link. It changes with the roll, and when an operator changes the link. Never 0. */
@@ -61,21 +69,25 @@ public final class Roll {
         return Utf8.hash(link.id() + " " + link.syncs() + " " + mark) | 1;
     }
 
-    /** Asks the members of which gossip reports a new start. */
+    /** Asks the members of which gossip reports a new start, and those that have not been told this node's incarnation. */
     public void tick() {
         if (local.millisSince(recheckedNanos) >= RECHECK_MILLIS) {
             recheckedNanos = local.now();
             recheckOne();
         }
-        if (local.membership().members() == seenViews && local.epoch() == seenEpoch) {
+        if (local.membership().members() == seenViews
+                && local.epoch() == seenEpoch
+                && incarnation() == seenIncarnation) {
             return;
         }
         seenViews = local.membership().members();
         seenEpoch = local.epoch();
+        seenIncarnation = incarnation();
         for (RingMember member : up()) {
             Answer known = answers.get(member.node());
-            if ((known == null || known.generation() != generationOf(member)) && asking.add(member.node())) {
-                ask(member, () -> asking.remove(member.node()));
+            if ((known == null || known.generation() != generationOf(member) || known.told() != seenIncarnation)
+                    && asking.add(member.node())) {
+                ask(member, seenIncarnation, any -> asking.remove(member.node()));
             }
         }
         update();
@@ -87,44 +99,66 @@ public final class Roll {
         if (!up.isEmpty()) {
             RingMember member = up.get(Math.floorMod(turn++, up.size()));
             if (asking.add(member.node())) {
-                ask(member, () -> asking.remove(member.node()));
+                ask(member, incarnation(), any -> asking.remove(member.node()));
             }
         }
     }
 
     /** A member that starts calls the roll. After a restore that is the only sign of it, because its generation in gossip can repeat. */
     public void calledBy(NodeId member, long itsIncarnation) {
+        callers.put(member, itsIncarnation);
         if (answers.containsKey(member) && answers.get(member).incarnation() != itsIncarnation) {
             answers.remove(member);
             seenEpoch = -1;
         }
     }
 
-    /** Asks all members now, because gossip takes a moment. */
-    public void call(Runnable then) {
-        Steps.each(up(), this::ask, () -> {
-            update();
-            then.run();
-        });
+    /**
+     * Asks all members now, because gossip takes a moment and does not show a repair.
+     *
+     * @param receiver gets the members for which only an earlier answer is known
+     */
+    public void call(Consumer<List<NodeId>> receiver) {
+        long told = incarnation();
+        List<NodeId> silent = new ArrayList<>();
+        Steps.each(
+                up(),
+                (member, ended) -> ask(member, told, reply -> {
+                    if (reply instanceof Reply.Refused) {
+                        silent.add(member.node());
+                    }
+                    ended.run();
+                }),
+                () -> {
+                    update();
+                    receiver.accept(silent.stream().filter(answers::containsKey).toList());
+                });
     }
 
-    private void ask(RingMember member, Runnable ended) {
+    private void ask(RingMember member, long told, Consumer<Reply> ended) {
         long generation = generationOf(member);
-        members.callRoll(
-                member, new Request.RollCall(incarnation, local.featureLevel() < FeatureLevel.THIRD), reply -> {
-                    if (reply instanceof Presence found) {
-                        answers.put(member.node(), new Answer(found.incarnation(), generation));
-                    } else if (reply instanceof Reply.NoLink) {
-                        answers.put(member.node(), new Answer(generation, generation));
-                    }
-                    seenEpoch = -1;
-                    ended.run();
-                });
+        long calledBefore = callers.getOrDefault(member.node(), 0L);
+        members.callRoll(member, new Request.RollCall(told, local.featureLevel() < FeatureLevel.THIRD), reply -> {
+            if (reply instanceof Presence found) {
+                answers.put(member.node(), new Answer(found.incarnation(), generation, told));
+                long called = callers.getOrDefault(member.node(), calledBefore);
+                if (called != calledBefore) {
+                    // That call may have overtaken this reply.
+                    calledBy(member.node(), called);
+                }
+            } else if (reply instanceof Reply.NoLink) {
+                answers.put(member.node(), new Answer(generation, generation, told));
+            }
+            seenEpoch = -1;
+            ended.accept(reply);
+        });
     }
 
     private void update() {
         List<RingMember> up = up();
-        answers.keySet().retainAll(up.stream().map(RingMember::node).collect(Collectors.toSet()));
+        Set<NodeId> names = up.stream().map(RingMember::node).collect(Collectors.toSet());
+        answers.keySet().retainAll(names);
+        callers.keySet().retainAll(names);
         mark = local.ring().map(Ring::settledEpoch).orElse(0L);
         for (RingMember member : up) {
             long generation = generationOf(member);

@@ -14,6 +14,7 @@ import io.annulus.regions.link.LinkLedger;
 import io.annulus.regions.link.Terms;
 import io.annulus.regions.link.UncheckedRestore;
 import io.annulus.regions.local.Holdings;
+import io.annulus.regions.local.Incarnation;
 import io.annulus.regions.local.LocalRing;
 import io.annulus.regions.local.Members;
 import io.annulus.regions.local.Roll;
@@ -70,6 +71,7 @@ public final class RegionNode {
     private final Members members;
     private final Surveys surveys;
     private final Sums sums;
+    private final Incarnation incarnation;
     private final Roll roll;
     private final Departures departures;
     private final JointPurges purges;
@@ -101,7 +103,8 @@ public final class RegionNode {
         this.members = new Members(local);
         this.surveys = new Surveys(local, members);
         this.sums = new Sums(local, new Pacer(runtime.loop(), runtime.time(), Budget.Job.LINKS, syncRate, false));
-        this.roll = new Roll(local, members);
+        this.incarnation = new Incarnation(local, environment.integrity());
+        this.roll = new Roll(local, members, incarnation::current);
         this.departures = new Departures(local, environment.system(), members);
         this.purges = new JointPurges(local, host, this::channel, (region, keyspace) -> link(region)
                 .map(link -> link.catchUps(new Request.AskLag(keyspace, true))));
@@ -113,6 +116,7 @@ public final class RegionNode {
     }
 
     public void start() {
+        registrations.add(incarnation.start());
         registrations.add(members.serve(this::onRequest));
         registrations.add(local.rings().listen(state -> follow()));
         registrations.add(host.attach(new Others()));

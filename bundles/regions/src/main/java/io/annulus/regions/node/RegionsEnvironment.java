@@ -4,6 +4,7 @@ import io.annulus.api.cluster.Membership;
 import io.annulus.api.ring.RingService;
 import io.annulus.api.runtime.Messenger;
 import io.annulus.api.runtime.NodeRuntime;
+import io.annulus.api.storage.Integrity;
 import io.annulus.api.storage.SystemStore;
 import io.annulus.regions.LinkNetwork;
 import io.annulus.regions.RegionsConfig;
@@ -17,6 +18,7 @@ public record RegionsEnvironment(
         Membership membership,
         RingService rings,
         SystemStore system,
+        Integrity integrity,
         RecordFormat versioning,
         RegionHost host,
         LinkNetwork network,

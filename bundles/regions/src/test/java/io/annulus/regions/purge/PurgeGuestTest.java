@@ -166,6 +166,19 @@ class PurgeGuestTest {
         assertEquals(oldMillis, east.host.purgedMillis);
     }
 
+    @Test
+    void anEarlierAnswerToTheRollCallDoesNotCount() {
+        confirm(OptionalLong.of(oldMillis));
+        east.answer(Request.AskLag.class, new Lag(0, 0));
+        assertEquals(new Reply.Purgeable(pin(), List.of()), replies.remove(0));
+
+        east.onRollCall = (index, reply) -> {};
+        confirm(OptionalLong.of(oldMillis));
+        east.answer(Request.AskLag.class, new Lag(0, 0));
+        east.seconds(6);
+        TestRegion.assertHas(replies.remove(0).why(), "are up but do not reply");
+    }
+
     private void assertObjects(String why) {
         confirm(OptionalLong.of(oldMillis));
         assertRefused(why);
@@ -189,7 +202,8 @@ class PurgeGuestTest {
     }
 
     private Pins newPins() {
-        return new Pins(east.local, new Roll(east.local, east.members));
+        long incarnation = east.local.runtime().random().nextLong();
+        return new Pins(east.local, new Roll(east.local, east.members, () -> incarnation));
     }
 
     private long pin() {

@@ -187,6 +187,7 @@ public final class SimulatedAnnulus {
                 environment.membership(),
                 environment.rings(),
                 environment.storage().system(),
+                environment.storage().integrity(),
                 environment.versioning(),
                 seams.regionHost(node, created.regionHost()),
                 seams.links(node, new SimulatedLinks(node.world(), Duration.ZERO).networkOf(node)),
