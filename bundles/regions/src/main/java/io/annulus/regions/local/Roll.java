@@ -116,7 +116,7 @@ public final class Roll {
     /**
      * Asks all members now, because gossip takes a moment and does not show a repair.
      *
-     * @param receiver gets the members for which only an earlier answer is known
+     * @param receiver gets the silent members, except those that have never answered or called, as without the feature for regions
      */
     public void call(Consumer<List<NodeId>> receiver) {
         long told = incarnation();
@@ -131,7 +131,9 @@ public final class Roll {
                 }),
                 () -> {
                     update();
-                    receiver.accept(silent.stream().filter(answers::containsKey).toList());
+                    receiver.accept(silent.stream()
+                            .filter(member -> answers.containsKey(member) || callers.containsKey(member))
+                            .toList());
                 });
     }
 

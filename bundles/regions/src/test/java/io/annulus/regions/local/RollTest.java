@@ -2,6 +2,7 @@ package io.annulus.regions.local;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.annulus.api.cluster.NodeId;
 import io.annulus.api.region.RegionLink;
 import io.annulus.regions.TestRegion;
 import io.annulus.regions.message.Reply;
@@ -28,6 +29,20 @@ class RollTest {
         east.run(() -> east.repeat(fresh::tick));
         east.seconds(1);
         assertEquals(fresh.idOf(east.link), overtaken.idOf(east.link));
+    }
+
+    @Test
+    void aSilentMemberIsMissedUnlessItHasNeverTakenPart() {
+        Roll roll = new Roll(east.local, east.members, () -> 1);
+        NodeId repaired = east.ring().members().get(1).node();
+        List<NodeId> missed = new ArrayList<>();
+        east.onRollCall = (index, reply) -> {};
+
+        roll.calledBy(repaired, 8);
+        east.run(() -> roll.call(missed::addAll));
+        east.seconds(2);
+
+        assertEquals(List.of(repaired), missed);
     }
 
     private Reply presence(long incarnation) {
