@@ -320,6 +320,7 @@ final class RequestPath {
     void start() {
         routes.add(node.runtime().problems().addWaits(() -> clockWait.waits(annulus)));
         routes.add(node.runtime().problems().addStopObjections(leaveReport::stopObjections));
+        routes.add(node.runtime().problems().add(leaveReport::problems));
         local.register(routes, keeper);
         reads.register(routes);
         outcomes.register(routes);

@@ -1,5 +1,6 @@
 package io.annulus.replication.handoff;
 
+import io.annulus.api.admin.Problem;
 import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.RingService;
 import io.annulus.api.ring.RingState.Standing;
@@ -11,18 +12,24 @@ import io.annulus.spi.ring.AgreedValues;
 import io.annulus.spi.ring.Definitions;
 import io.annulus.spi.ring.Leavers;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Ends the job that decommissioned this node, once the owners have all its records and hints. No job waits for a node that was removed, or that an
- * earlier release decommissioned, so such a node objects to its stop instead. Owned by the event loop.
+ * earlier release decommissioned, so such a node objects to its stop instead, and reports a problem if that lasts. Owned by the event loop.
  */
 public final class LeaveReport {
 
     private static final Logger LOG = LoggerFactory.getLogger(LeaveReport.class);
+    private static final long PATIENCE_NANOS = TimeUnit.MINUTES.toNanos(1);
+    private static final Problem OVERDUE = Problem.degraded(
+            "handover",
+            "This node has left the ring, but may hold the only copy of a write. Keep it running until kv:drain --check passes. kv:repair --status shows what is left.");
 
     private final NodeContext node;
     private final RingService rings;
@@ -30,8 +37,13 @@ public final class LeaveReport {
     private final BooleanSupplier mayHoldHints;
     private boolean isVoting;
 
+    /** When a handover of records was last not due. */
+    private long cleanNanos;
+
     /** Written on the event loop, read by health checks. */
     private volatile boolean objectsToStop;
+
+    private volatile boolean isOverdue;
 
     /** @param mayHoldHints includes held hints */
     public LeaveReport(NodeContext node, RingService rings, StorageEngine storage, BooleanSupplier mayHoldHints) {
@@ -39,6 +51,12 @@ public final class LeaveReport {
         this.rings = rings;
         this.storage = storage;
         this.mayHoldHints = mayHoldHints;
+        this.cleanNanos = node.now();
+    }
+
+    /** Hints are a problem of their own. Any thread. */
+    public List<Problem> problems() {
+        return isOverdue ? List.of(OVERDUE) : List.of();
     }
 
     /** Any thread. */
@@ -51,8 +69,12 @@ public final class LeaveReport {
 
     /** Call it with every ring. */
     public void refreshObjections() {
-        objectsToStop =
-                node.ring().current().filter(this::isHandingOverWithoutJob).isPresent();
+        Optional<Ring> left = node.ring().current().filter(this::hasLeftWithoutJob);
+        objectsToStop = left.isPresent() && !hasHandedOver(left.get());
+        if (left.filter(ring -> !hasJob(ring) && !hasHandedOverRecords(ring)).isEmpty()) {
+            cleanNanos = node.now();
+        }
+        isOverdue = node.now() - cleanNanos > PATIENCE_NANOS;
     }
 
     /** Call it periodically. A call repeats a vote that has failed. */
@@ -88,16 +110,23 @@ public final class LeaveReport {
                 && hasHandedOver(ring);
     }
 
-    private boolean isHandingOverWithoutJob(Ring ring) {
-        return HandedOver.isFormerMember(ring, node.self(), storage.lineage())
-                && !new Leavers(ring.agreed()).include(node.self())
-                && !hasHandedOver(ring);
+    private boolean hasLeftWithoutJob(Ring ring) {
+        return rings.state().standing() != Standing.OWNER
+                && HandedOver.isFormerMember(ring, node.self(), storage.lineage())
+                && !new Leavers(ring.agreed()).include(node.self());
     }
 
     private boolean hasHandedOver(Ring ring) {
-        return !mayHoldHints.getAsBoolean()
-                && (HandedOver.epoch(storage.system()).equals(OptionalLong.of(ring.settledEpoch()))
-                        || hasNoKeyspace(ring));
+        return !mayHoldHints.getAsBoolean() && hasHandedOverRecords(ring);
+    }
+
+    private boolean hasHandedOverRecords(Ring ring) {
+        return HandedOver.epoch(storage.system()).equals(OptionalLong.of(ring.settledEpoch())) || hasNoKeyspace(ring);
+    }
+
+    /** No handover is recorded during a job, even if nothing is left. */
+    private static boolean hasJob(Ring ring) {
+        return ring.movement().isPresent() || ring.hasInterruptedJob();
     }
 
     private static boolean hasNoKeyspace(Ring ring) {

@@ -117,8 +117,13 @@ class DecommissionTest {
             old.seconds(1);
         }
 
+        assertEquals(0, old.problems(4, "handover").size());
+        old.seconds(45);
+        assertEquals(1, old.problems(4, "handover").size());
+
         old.node(3).restart();
         old.until(() -> HealthVerdict.notStoppable(old.annulus(4)).isEmpty());
+        assertEquals(0, old.problems(4, "handover").size());
         assertEquals(0, old.repairs(4).cleanup().pending());
     }
 
