@@ -83,9 +83,9 @@ public record StaleCheck(RecordFormat versioning, long nowMillis, long horizonMi
                         || held.stream().allMatch(value -> value.timestamp() < view.timestamp()));
     }
 
-    private boolean losesValue(byte[] owners, byte[] joined) {
+    private boolean losesValue(byte[] record, byte[] joined) {
         return !Set.copyOf(dotsOf(versioning.view(joined).siblings()))
-                .containsAll(dotsOf(versioning.view(owners).siblings()));
+                .containsAll(dotsOf(versioning.view(record).siblings()));
     }
 
     private List<Versioned> suspects(byte[] record) {
@@ -94,7 +94,7 @@ public record StaleCheck(RecordFormat versioning, long nowMillis, long horizonMi
         }
         return versioning.view(record).siblings().stream()
                 .filter(value -> isOld(record, value))
-                .filter(value -> value.expiryMillis() == 0 || value.expiryMillis() > nowMillis)
+                .filter(value -> endMillis(value) > nowMillis)
                 .toList();
     }
 
@@ -116,9 +116,16 @@ public record StaleCheck(RecordFormat versioning, long nowMillis, long horizonMi
                             .compareTo(versioning.decode(record).accepted())
                     >= 0;
         }
-        // An earlier value shows that no later tombstone was purged. An earlier tombstone may itself come from a stale
-        // holder.
-        return versioning.rank(owners) >= versioning.rank(record) || !versioning.isTombstone(owners);
+        // An earlier value shows that no later tombstone was purged, unless it came from a stale holder itself. That is
+        // possible once it has expired, which another node may know before this one.
+        return versioning.rank(owners) > versioning.rank(record)
+                || losesValue(record, versioning.join(record, owners))
+                || versioning.view(owners).siblings().stream()
+                        .anyMatch(earlier -> endMillis(earlier) >= endMillis(value));
+    }
+
+    private static long endMillis(Versioned value) {
+        return value.expiryMillis() == 0 ? Long.MAX_VALUE : value.expiryMillis();
     }
 
     private boolean isOld(byte[] record, Versioned value) {

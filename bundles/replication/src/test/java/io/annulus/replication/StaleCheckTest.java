@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The check on real records. Values written up to 100 ms are suspect, and it is 200 ms. */
@@ -114,6 +115,30 @@ class StaleCheckTest {
         assertFalse(check.isClearedBy(register, Optional.of(versioning.register(stamp(1, 40), Optional.empty()))));
         assertTrue(check.isClearedBy(register, Optional.of(versioning.register(stamp(1, 40), value("earlier")))));
         assertTrue(check.isClearedBy(register, Optional.of(versioning.register(stamp(3, 60), Optional.empty()))));
+    }
+
+    /** It may have passed as expired, on a node that knows a later time than this one. */
+    @ParameterizedTest
+    @CsvSource({"150, 0, false", "250, 0, false", "250, 251, false", "250, 250, true", "0, 250, true"})
+    void anEarlierValueClearsNoneThatOutlivesIt(long ownersExpiry, long expiry, boolean clears) {
+        byte[] owners = versioning.register(new Stamp(new Dot(7, 1), 40L << 16, ownersExpiry), value("earlier"));
+        byte[] register = versioning.register(new Stamp(new Dot(7, 2), 50L << 16, expiry), value("old"));
+
+        assertEquals(clears, check.isClearedBy(register, Optional.of(owners)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {6, 8})
+    void aRecordOfTheSameTimestampClearsOnlyWhatItReplaces(long origin) {
+        byte[] register = versioning.register(stamp(2, 50), value("old"));
+        Dot dot = new Dot(origin, 2);
+
+        for (byte[] owners : List.of(
+                versioning.register(new Stamp(dot, 50L << 16, 150), value("expired")),
+                versioning.register(new Stamp(dot, 50L << 16, 0), Optional.empty()))) {
+            boolean replaces = !values(versioning.join(owners, register)).contains("old");
+            assertEquals(replaces, check.isClearedBy(register, Optional.of(owners)));
+        }
     }
 
     @Test
