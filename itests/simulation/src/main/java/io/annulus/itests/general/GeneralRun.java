@@ -95,7 +95,7 @@ public final class GeneralRun {
         backups.finish();
     }
 
-    /** Operations in flight end, hints are delivered, and regions catch up. That may raise problems again. */
+    /** Operations in flight end, hints and the records of former owners are delivered, and regions catch up. That may raise problems again. */
     private boolean settle(Supplier<List<String>> unrest, Clients clients, Linking linking) {
         stage.pause(1_000, 1_000);
         return reach("all problems to end", unrest)
@@ -129,6 +129,13 @@ public final class GeneralRun {
                     unsettled.add(node.node() + " sees " + status.membersUp() + " nodes up and has "
                             + status.hints().records() + " hints");
                 }
+                // Like a hint, a former owner's record may be the only copy. A handover that is stuck excuses nothing.
+                node.repairs()
+                        .map(repairs -> repairs.cleanup())
+                        .filter(cleanup ->
+                                cleanup.pending() > 0 && cleanup.problem().isEmpty())
+                        .ifPresent(
+                                cleanup -> unsettled.add(node.node() + " hands over " + cleanup.pending() + " arcs"));
             });
         }
         return unsettled;

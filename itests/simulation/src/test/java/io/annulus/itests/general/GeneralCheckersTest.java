@@ -113,6 +113,12 @@ class GeneralCheckersTest {
 
     @Tag("thorough")
     @Test
+    void anOwnerThatWasCutOffDuringAJoinHandsOverWhatOnlyItAcknowledged() {
+        assertEquals(List.of(), GeneralRun.of(Plan.of(3_116_645), Seams.NONE).violations());
+    }
+
+    @Tag("thorough")
+    @Test
     void aFeedThatHidesItsGaps() {
         assertFound(
                 "nor a gap",
