@@ -194,7 +194,9 @@ public final class RecordVersioning implements RecordFormat {
                 Register opened = RecordCodec.decodeRegister(record);
                 yield opened.tombstone() || !opened.cell().isExpired(nowMillis)
                         ? record
-                        : RecordCodec.encode(new Register(opened.cell().withoutValue(), true));
+                        : TimeBounds.of(record)
+                                .addTo(RecordCodec.encode(
+                                        new Register(opened.cell().withoutValue(), true)));
             }
         };
     }

@@ -52,8 +52,15 @@ record WriteAges(NodeContext node, RecordFormat versioning, Retention retention)
             return versioning.unsealed(record);
         }
         long millis = time.estimateMillis();
-        return isCausal && HybridClock.millisOf(versioning.head(record).timestamp()) < millis - time.toleranceMillis()
-                ? versioning.join(record, versioning.witness(List.of(), millis << COUNTER_BITS))
+        if (HybridClock.millisOf(versioning.head(record).timestamp()) >= millis - time.toleranceMillis()) {
+            return record;
+        }
+        if (isCausal) {
+            return versioning.join(record, versioning.witness(List.of(), millis << COUNTER_BITS));
+        }
+        // This timestamp orders writes, so it must stay. A value that has yet to expire ages from its expiry.
+        return hasBounds() && versioning.isTombstone(versioning.withoutExpired(record, millis))
+                ? versioning.unsealed(record)
                 : record;
     }
 

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.annulus.api.Expiry;
 import io.annulus.api.KeyspaceMode;
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.LimitExceededException;
@@ -33,6 +34,7 @@ import io.annulus.spi.journal.JournalOffer;
 import io.annulus.spi.scan.ScanRequest;
 import io.annulus.versioning.RecordVersioning;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,6 +42,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -360,6 +363,34 @@ class StaleHoldersTest {
                 LimitExceededException.class,
                 store.await(records.join(exported, asOf)).get(0).failure().orElseThrow());
         assertEquals(List.of(), readEverywhere(key));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"CAUSAL, false", "LAST_WRITE_WINS, false", "LAST_WRITE_WINS, true"})
+    void aDeleteWithAnOldWriteIdIsRememberedForAsLongAsAnyOther(Mode any, boolean isExpiredPut) {
+        start(any, 3);
+        byte[] key = KEYS.get(0);
+        WriteOptions options = (any == Mode.CAUSAL
+                        ? WriteOptions.replacing(
+                                store.await(store.keyspace(1).get(key)).context())
+                        : WriteOptions.defaults())
+                .withWriteId(store.keyspace(1).newWriteId(key));
+        store.seconds(27);
+        long asOf = store.node(1).clock().millis();
+        byte[] exported = store.table(1).read(key).orElseThrow();
+        store.await(
+                isExpiredPut
+                        ? store.keyspace(1)
+                                .withExpiry(Expiry.at(Instant.ofEpochMilli(asOf - 26_000)))
+                                .put(key, bytes("expired"), options)
+                        : store.keyspace(1).delete(key, options));
+        store.seconds(58);
+
+        store.await(store.keyspace(2).records().join(List.of(Map.entry(key, exported)), asOf))
+                .get(0)
+                .orElseThrow();
+        assertEquals(List.of(), store.read(1, key, ReadOptions.all()));
+        store.awaitPurge(key);
     }
 
     private void start(Mode chosen, int size) {
