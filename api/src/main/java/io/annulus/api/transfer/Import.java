@@ -9,6 +9,7 @@ import io.annulus.api.bulk.Chunk;
 import io.annulus.api.bulk.Cursor;
 import io.annulus.api.bulk.Records;
 import io.annulus.api.bulk.StoredRecord;
+import io.annulus.spi.backup.ImportTarget;
 import io.annulus.spi.consensus.LeaseKeys;
 import io.annulus.spi.health.Blocking;
 import java.io.IOException;
@@ -99,6 +100,7 @@ public final class Import {
         work.joins = existing != Existing.OVERWRITE;
         work.check();
         work.admit(existing);
+        work.announce();
         return work.write(0);
     }
 
@@ -318,6 +320,16 @@ public final class Import {
         }
     }
 
+    /** A restore records the history of its backup instead, and an operator who has chosen any age has accepted that deleted keys come back. */
+    private void announce() throws InterruptedException {
+        if (joins && !isMerge && asOfMillis != ANY_AGE && keyspace.records() instanceof ImportTarget target) {
+            Retries.call(
+                    progress,
+                    () -> Blocking.await(
+                            target.announceImport(origin.orElseThrow().startMillis())));
+        }
+    }
+
     private static IllegalStateException notAdmitted(String why) {
         return new IllegalStateException(why + " Nothing was changed. See the option --existing.");
     }
@@ -357,6 +369,7 @@ public final class Import {
             }
         }
         flush(batch);
+        announce();
         progress.at(done, 1);
         if (isResumable) {
             checkpoint.delete();

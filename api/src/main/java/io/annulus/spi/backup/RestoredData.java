@@ -5,7 +5,7 @@ import io.annulus.spi.ring.Generation;
 import java.util.Optional;
 
 /**
- * Says that the present generation of a keyspace was filled from a backup. Its data is then older than the generation, and has the purges of the backup.
+ * Says that the present generation of a keyspace was filled from a backup or an exact export. Its data may then be older than the generation, and has their purges.
  *
  * <p>Agreed value {@code restored-data/KEYSPACE}: the components, separated by spaces. {@code restored-data/KEYSPACE/REGION} is present once the data was
  * found to have missed no purge of that region.
@@ -22,6 +22,11 @@ public record RestoredData(long generation, long epoch, PurgeHistory purges) {
                         Long.parseLong(words[0]), Long.parseLong(words[1]), PurgeHistory.parse(words[2])))
                 .filter(data ->
                         data.generation == Generation.of(agreed, keyspace).epoch());
+    }
+
+    /** The start of the oldest export, or 0 if a backup was restored: only an export's shared time exceeds its announced one. */
+    public long exportMillis() {
+        return purges.sharedMillis() > purges.announcedMillis() ? purges.sharedMillis() : 0;
     }
 
     public AgreedValues addTo(AgreedValues agreed, String keyspace) {

@@ -4,6 +4,7 @@ import io.annulus.api.admin.FeatureLevel;
 import io.annulus.spi.backup.RestoredData;
 import io.annulus.spi.region.Links.Link;
 import io.annulus.spi.ring.AgreedValues;
+import io.annulus.spi.ring.Generation;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -24,7 +25,17 @@ public final class Separations {
     /** Begins the names {@code detached/REGION/KEYSPACE}, which record a detachment below feature level 3. */
     public static final String DETACHED = "detached/";
 
+    /** Begins the names {@code empty/KEYSPACE}, which record the last wall time at which a link was added while the keyspace was empty. */
+    public static final String EMPTY = "empty/";
+
     private Separations() {}
+
+    /** When a keyspace was last known to be empty, even if older data was restored afterwards; or 0. */
+    public static long emptiedMillis(AgreedValues agreed, String keyspace) {
+        return Math.max(
+                Generation.of(agreed, keyspace).millis(),
+                agreed.get(EMPTY + keyspace).map(Long::parseLong).orElse(0L));
+    }
 
     /** Whether a keyspace has left a link below feature level 3, and no operator has accepted that region's old data since. */
     public static boolean wasDetached(AgreedValues agreed, String keyspace) {

@@ -82,6 +82,7 @@ import io.annulus.replication.replica.PurgeHorizon;
 import io.annulus.replication.retire.Retirer;
 import io.annulus.replication.scan.ScanHandler;
 import io.annulus.replication.tombstone.Forgetter;
+import io.annulus.replication.tombstone.ImportHistory;
 import io.annulus.replication.tombstone.PurgedTimes;
 import io.annulus.replication.truncate.Generations;
 import io.annulus.replication.write.RecordComposer;
@@ -251,7 +252,11 @@ final class RequestPath {
                         agreedRetention.retention(),
                         writes,
                         leases,
-                        new RecordParts(annulus.hintWaits()::awaitStandIns, purged, environment.storage()::space)),
+                        new RecordParts(
+                                annulus.hintWaits()::awaitStandIns,
+                                purged,
+                                new ImportHistory(node, environment.rings(), purged, agreedRetention.retention()),
+                                environment.storage()::space)),
                 new Notifications(keys, environment.versioning(), subscriptions),
                 other -> newHandle(own, typed, other));
     }

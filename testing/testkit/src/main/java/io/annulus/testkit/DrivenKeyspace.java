@@ -37,6 +37,7 @@ import io.annulus.api.type.Change;
 import io.annulus.api.type.DataType;
 import io.annulus.api.type.Field;
 import io.annulus.api.type.Reading;
+import io.annulus.spi.backup.ImportTarget;
 import io.annulus.spi.health.MapObserver;
 import io.annulus.testkit.Operation.Request;
 import io.annulus.testkit.wiring.SimulatedAnnulus;
@@ -277,68 +278,75 @@ final class DrivenKeyspace implements Keyspace, MapObserver.Source {
 
     @Override
     public Records records() {
-        return new Records() {
-            @Override
-            public Map<String, String> configuration() {
-                return whileUp(real -> real.records().configuration());
-            }
+        return new DrivenRecords();
+    }
 
-            @Override
-            public CompletionStage<Chunk<StoredRecord>> read(Cursor cursor) {
-                return reading(0, real -> real.records().read(cursor));
-            }
+    private final class DrivenRecords implements Records, ImportTarget {
+        @Override
+        public CompletionStage<Boolean> announceImport(long exportMillis) {
+            return asking(real -> ((ImportTarget) real.records()).announceImport(exportMillis));
+        }
 
-            @Override
-            public CompletionStage<Chunk<StoredRecord>> readBeyondDoubt(Cursor cursor) {
-                return reading(0, real -> real.records().readBeyondDoubt(cursor));
-            }
+        @Override
+        public Map<String, String> configuration() {
+            return whileUp(real -> real.records().configuration());
+        }
 
-            @Override
-            public CompletionStage<List<KeyResult<Receipt>>> join(List<Map.Entry<byte[], byte[]>> records) {
-                return writing(0, real -> real.records().join(records));
-            }
+        @Override
+        public CompletionStage<Chunk<StoredRecord>> read(Cursor cursor) {
+            return reading(0, real -> real.records().read(cursor));
+        }
 
-            @Override
-            public CompletionStage<List<KeyResult<Receipt>>> join(
-                    List<Map.Entry<byte[], byte[]>> records, long asOfMillis) {
-                return writing(0, real -> real.records().join(records, asOfMillis));
-            }
+        @Override
+        public CompletionStage<Chunk<StoredRecord>> readBeyondDoubt(Cursor cursor) {
+            return reading(0, real -> real.records().readBeyondDoubt(cursor));
+        }
 
-            @Override
-            public CompletionStage<List<KeyResult<Receipt>>> overwrite(List<StoredRecord> records) {
-                return writing(0, real -> real.records().overwrite(records));
-            }
+        @Override
+        public CompletionStage<List<KeyResult<Receipt>>> join(List<Map.Entry<byte[], byte[]>> records) {
+            return writing(0, real -> real.records().join(records));
+        }
 
-            @Override
-            public CompletionStage<Optional<String>> refusalOfJoin(StoredRecord record) {
-                return asking(real -> real.records().refusalOfJoin(record));
-            }
+        @Override
+        public CompletionStage<List<KeyResult<Receipt>>> join(
+                List<Map.Entry<byte[], byte[]>> records, long asOfMillis) {
+            return writing(0, real -> real.records().join(records, asOfMillis));
+        }
 
-            @Override
-            public CompletionStage<Set<NodeId>> awaitStandIns(Duration age) {
-                return asking(real -> real.records().awaitStandIns(age));
-            }
+        @Override
+        public CompletionStage<List<KeyResult<Receipt>>> overwrite(List<StoredRecord> records) {
+            return writing(0, real -> real.records().overwrite(records));
+        }
 
-            @Override
-            public Optional<String> refusalOfOverwrite(StoredRecord record) {
-                return whileUp(real -> real.records().refusalOfOverwrite(record));
-            }
+        @Override
+        public CompletionStage<Optional<String>> refusalOfJoin(StoredRecord record) {
+            return asking(real -> real.records().refusalOfJoin(record));
+        }
 
-            @Override
-            public CompletionStage<DataIdentity> identity() {
-                return asking(real -> real.records().identity());
-            }
+        @Override
+        public CompletionStage<Set<NodeId>> awaitStandIns(Duration age) {
+            return asking(real -> real.records().awaitStandIns(age));
+        }
 
-            @Override
-            public StoredRecord open(byte[] key, byte[] record) {
-                return whileUp(real -> real.records().open(key, record));
-            }
+        @Override
+        public Optional<String> refusalOfOverwrite(StoredRecord record) {
+            return whileUp(real -> real.records().refusalOfOverwrite(record));
+        }
 
-            @Override
-            public Duration tombstoneRetention() {
-                return whileUp(real -> real.records().tombstoneRetention());
-            }
-        };
+        @Override
+        public CompletionStage<DataIdentity> identity() {
+            return asking(real -> real.records().identity());
+        }
+
+        @Override
+        public StoredRecord open(byte[] key, byte[] record) {
+            return whileUp(real -> real.records().open(key, record));
+        }
+
+        @Override
+        public Duration tombstoneRetention() {
+            return whileUp(real -> real.records().tombstoneRetention());
+        }
     }
 
     @Override

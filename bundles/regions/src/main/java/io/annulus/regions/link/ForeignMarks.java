@@ -113,7 +113,7 @@ public final class ForeignMarks {
     /** Whether the present data has shared a purge with a former sender. Its separation then says which ones it has missed. */
     private static boolean hasSharedPurge(AgreedValues agreed, String region, String keyspace, long nowMillis) {
         long millis = Separations.purgedMillis(agreed, region, keyspace).orElse(0);
-        return millis > LinkChanges.emptiedMillis(agreed, keyspace)
+        return millis > Separations.emptiedMillis(agreed, keyspace)
                 && millis <= nowMillis
                 && of(agreed, region, keyspace).isEmpty();
     }

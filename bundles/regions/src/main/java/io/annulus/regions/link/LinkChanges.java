@@ -31,7 +31,7 @@ import java.util.function.ToLongFunction;
  */
 public final class LinkChanges {
     private static final String DETACHED = Separations.DETACHED;
-    private static final String EMPTY = "empty/";
+    private static final String EMPTY = Separations.EMPTY;
     private static final String OLD_DATA = "old-data/";
     private static final String RECHECKED = "rechecked/";
     private static final String LOSS_ACCEPTED = "loss-accepted/";
@@ -54,14 +54,13 @@ public final class LinkChanges {
 
     private LinkChanges() {}
 
-    /** When a keyspace was last known to be empty, or 0. Restored data is older than any such time. */
+    /** When a keyspace was last known to be empty, or 0. An imported export sets that time back to its start, and a restored backup to 0. */
     public static long emptyMillis(AgreedValues agreed, String keyspace) {
-        return RestoredData.of(agreed, keyspace).isPresent() ? 0 : emptiedMillis(agreed, keyspace);
-    }
-
-    /** The same, even if a backup was restored afterwards. */
-    static long emptiedMillis(AgreedValues agreed, String keyspace) {
-        return Math.max(Generation.of(agreed, keyspace).millis(), number(agreed, EMPTY + keyspace));
+        return Math.min(
+                Separations.emptiedMillis(agreed, keyspace),
+                RestoredData.of(agreed, keyspace)
+                        .map(RestoredData::exportMillis)
+                        .orElse(Long.MAX_VALUE));
     }
 
     /** Changes whenever a keyspace is truncated or found empty, even if the clock has gone back. */

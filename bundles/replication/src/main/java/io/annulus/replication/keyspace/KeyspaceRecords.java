@@ -26,6 +26,7 @@ import io.annulus.replication.operation.Caller;
 import io.annulus.replication.scan.PageScan;
 import io.annulus.replication.write.Writes;
 import io.annulus.spi.backup.BackupSource;
+import io.annulus.spi.backup.ImportTarget;
 import io.annulus.spi.consensus.AcceptedLosses;
 import io.annulus.spi.consensus.LeaseBreaks;
 import io.annulus.spi.consensus.LossHistory;
@@ -52,7 +53,7 @@ import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 
 /** Exports and imports whole records for one consumer. Any thread; never blocks. */
-public final class KeyspaceRecords implements Records, OnDisk, LossHistory {
+public final class KeyspaceRecords implements Records, OnDisk, LossHistory, ImportTarget {
     private final Caller caller;
     private final RecordParts parts;
     private final Pages pages;
@@ -136,6 +137,12 @@ public final class KeyspaceRecords implements Records, OnDisk, LossHistory {
                     .forEach(value -> caller.checks().checkSize(value.bytes(), WriteOptions.defaults()));
             return importer.join(record, asOfMillis);
         });
+    }
+
+    @Override
+    public CompletionStage<Boolean> announceImport(long exportMillis) {
+        return caller.run(Operation.GET, 0, 0, (keyspace, leftMillis, done) -> parts.imports()
+                .announce(keyspace, exportMillis, done));
     }
 
     private CompletionStage<List<KeyResult<Receipt>>> importing(

@@ -50,7 +50,7 @@ import java.util.stream.Collectors;
 public final class PurgedTimes implements PastPurges.Times {
     private static final String NAME = "purged-times";
 
-    /** Precedes a keyspace's name in the entry that the upgrade assumed. The entry with only this name says that it has done so. */
+    /** Precedes a keyspace's name in the entry that the upgrade or an import assumed. The entry with only this name says that the upgrade has done so. */
     private static final String ASSUMED = "?";
 
     private static final int TIMEOUT_MILLIS = 1_000;
@@ -116,7 +116,7 @@ public final class PurgedTimes implements PastPurges.Times {
                 times.getOrDefault(keyspace.wireName(), 0L), restored(keyspace).announcedMillis());
     }
 
-    /** The same, or what an upgrade or a restore assumed if that is later. */
+    /** The same, or what an upgrade, an import or a restore assumed if that is later. */
     public long millis(KeyspaceState keyspace) {
         return Math.max(
                 Math.max(announcedMillis(keyspace), restored(keyspace).assumedMillis()),
@@ -181,7 +181,15 @@ public final class PurgedTimes implements PastPurges.Times {
 
     /** @param receiver gets whether a majority has stored the time; true below feature level 3 */
     public void announce(KeyspaceState keyspace, long millis, Consumer<Boolean> receiver) {
-        String name = keyspace.wireName();
+        spread(keyspace.wireName(), millis, receiver);
+    }
+
+    /** As {@link #announce}, for purges that another ring may have made in the keyspace's data. */
+    void assume(KeyspaceState keyspace, long millis, Consumer<Boolean> receiver) {
+        spread(ASSUMED + keyspace.wireName(), millis, receiver);
+    }
+
+    private void spread(String name, long millis, Consumer<Boolean> receiver) {
         if (!isKept() || announced.getOrDefault(name, 0L) >= millis) {
             receiver.accept(true);
             return;

@@ -1,0 +1,16 @@
+package io.annulus.spi.backup;
+
+import java.util.concurrent.CompletionStage;
+
+/** Implemented by a node's {@code Records}, so that links to other regions know the age of imported records. */
+public interface ImportTarget {
+
+    /**
+     * Records the age of an exact export. Call it before the first write, and after the last, because a link may have checked the data in between.
+     * Does not block; any thread.
+     *
+     * @param exportMillis the wall time at which the export began
+     * @return whether it is so old that it counts as {@link RestoredData}
+     */
+    CompletionStage<Boolean> announceImport(long exportMillis);
+}

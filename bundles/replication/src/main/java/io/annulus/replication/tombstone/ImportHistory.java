@@ -1,0 +1,75 @@
+package io.annulus.replication.tombstone;
+
+import io.annulus.api.Receipt;
+import io.annulus.api.UnavailableException;
+import io.annulus.api.admin.FeatureLevel;
+import io.annulus.api.ring.Ring;
+import io.annulus.api.ring.RingService;
+import io.annulus.api.runtime.Completion;
+import io.annulus.replication.context.KeyspaceState;
+import io.annulus.replication.context.NodeContext;
+import io.annulus.replication.context.Retention;
+import io.annulus.spi.backup.PurgeHistory;
+import io.annulus.spi.backup.RestoredData;
+import io.annulus.spi.region.PurgedTime;
+import io.annulus.spi.region.Separations;
+import io.annulus.spi.ring.AgreedValues;
+import io.annulus.spi.ring.Generation;
+
+/**
+ * Corrects what a ring tells other regions about a keyspace that takes an exact export. The records may be older than the last time at which it was empty
+ * or purged, and their own ring may have purged tombstones of which this one knows nothing. Owned by the event loop.
+ */
+public record ImportHistory(NodeContext node, RingService rings, PurgedTimes purged, Retention retention) {
+
+    /** See {@link io.annulus.spi.backup.ImportTarget#announceImport}. */
+    public void announce(KeyspaceState keyspace, long exportMillis, Completion<Boolean> done) {
+        // A linearizable keyspace takes the values as new writes.
+        if (keyspace.hasAcceptors() || node.ring().featureLevel() < FeatureLevel.THIRD) {
+            done.onResult(false);
+            return;
+        }
+        // Linked regions have the same retention, and so had the one that this ring may replace.
+        long keepMillis = retention.keepMillis();
+        long readMillis = Math.min(exportMillis, node.time().estimateMillis());
+        long assumedMillis = keepMillis == 0 ? 0 : PurgedTime.covering(readMillis - keepMillis, keepMillis);
+        purged.assume(
+                keyspace,
+                assumedMillis,
+                isStored -> purged.confirm(isKnown -> {
+                    if (isStored && isKnown) {
+                        recordIfOld(keyspace, exportMillis, done);
+                    } else {
+                        done.onFailure(refusal("Most members do not reply. Start them, and retry."));
+                    }
+                }));
+    }
+
+    private void recordIfOld(KeyspaceState keyspace, long exportMillis, Completion<Boolean> done) {
+        // An announced time lies some way after its tombstones, so alone it would also suspect an export that a merge
+        // accepts.
+        boolean precedesPurge =
+                exportMillis < Math.min(purged.announcedMillis(keyspace), PurgeScan.oldMillis(node, retention));
+        if (!precedesPurge
+                && exportMillis >= Separations.emptiedMillis(node.ring().agreed(), keyspace.name())) {
+            done.onResult(false);
+            return;
+        }
+        PurgeHistory export = new PurgeHistory(precedesPurge ? 0 : exportMillis, 0, 0);
+        rings.agree(
+                ring -> recorded(ring, keyspace.name(), export),
+                Completion.of(ring -> done.onResult(true), failure -> done.onFailure(refusal(failure.getMessage()))));
+    }
+
+    private static AgreedValues recorded(Ring ring, String keyspace, PurgeHistory export) {
+        AgreedValues agreed = ring.agreed();
+        PurgeHistory all = RestoredData.of(agreed, keyspace)
+                .map(earlier -> earlier.purges().until(export))
+                .orElse(export);
+        return new RestoredData(Generation.of(agreed, keyspace).epoch(), ring.epoch() + 1, all).addTo(agreed, keyspace);
+    }
+
+    private static UnavailableException refusal(String why) {
+        return new UnavailableException("The import cannot record the age of its export. " + why, Receipt.none(0));
+    }
+}
