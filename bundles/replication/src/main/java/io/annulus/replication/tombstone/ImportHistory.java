@@ -29,13 +29,9 @@ public record ImportHistory(NodeContext node, RingService rings, PurgedTimes pur
             done.onResult(false);
             return;
         }
-        // Linked regions have the same retention, and so had the one that this ring may replace.
-        long keepMillis = retention.keepMillis();
-        long readMillis = Math.min(exportMillis, node.time().estimateMillis());
-        long assumedMillis = keepMillis == 0 ? 0 : PurgedTime.covering(readMillis - keepMillis, keepMillis);
         purged.assume(
                 keyspace,
-                assumedMillis,
+                assumedMillis(keyspace, exportMillis),
                 isStored -> purged.confirm(isKnown -> {
                     if (isStored && isKnown) {
                         recordIfOld(keyspace, exportMillis, done);
@@ -43,6 +39,18 @@ public record ImportHistory(NodeContext node, RingService rings, PurgedTimes pur
                         done.onFailure(refusal("Most members do not reply. Start them, and retry."));
                     }
                 }));
+    }
+
+    /**
+     * How far the export's ring may have purged, given that linked regions have the same retention. A keyspace with links takes the values of
+     * those regions already, and an assumed time would only hold back those that are late.
+     */
+    private long assumedMillis(KeyspaceState keyspace, long exportMillis) {
+        long keepMillis = retention.keepMillis();
+        long readMillis = Math.min(exportMillis, node.time().estimateMillis());
+        return keepMillis == 0 || !node.ring().links().of(keyspace.name()).isEmpty()
+                ? 0
+                : PurgedTime.covering(readMillis - keepMillis, keepMillis);
     }
 
     private void recordIfOld(KeyspaceState keyspace, long exportMillis, Completion<Boolean> done) {

@@ -124,6 +124,20 @@ class RegionImportsTest {
         assertEquals(LinkStatus.State.UP, east.status(west).state());
     }
 
+    @Test
+    void aMergeHoldsBackNoValueOfALinkThatLags() throws Exception {
+        share(Direction.BOTH);
+        rings.cut(east, west);
+        east.put("late", "rice");
+        rings.seconds(60);
+        export(west);
+        merge(west);
+        rings.links.heal();
+        rings.seconds(15);
+
+        assertEquals(Set.of("rice"), west.get("late"));
+    }
+
     private void share(Direction direction) {
         rings.link(east, west, direction);
         east.put("gone", "tea");
