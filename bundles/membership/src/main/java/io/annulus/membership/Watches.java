@@ -22,7 +22,7 @@ final class Watches {
     private static final int HELP_FROM = 3;
     /** Most members that are looked after besides those watched always. */
     private static final int MAX_DOUBTED = 64;
-    /** Rounds of patience for each suspicion of this node that was wrong lately (Lifeguard's local health). */
+    /** Rounds of patience for each recent outage in which this node suspected wrongly (Lifeguard's local health). */
     private static final int ROUNDS_A_MISTAKE = 4;
 
     private static final int MAX_MISTAKES = 5;
@@ -49,6 +49,8 @@ final class Watches {
         private final Peer peer;
         private boolean always;
         private int silentRounds;
+        /** Whether a mistake was counted during this silence, which probably has the same cause. */
+        private boolean isCounted;
 
         private Watch(Peer peer) {
             this.peer = peer;
@@ -99,6 +101,7 @@ final class Watches {
 
     private void end(Watch watch) {
         watch.silentRounds = 0;
+        watch.isCounted = false;
         if (!watch.always) {
             watches.remove(watch.peer.node());
         }
@@ -114,7 +117,8 @@ final class Watches {
         if (watch == null) {
             return;
         }
-        if (watch.silentRounds >= suspectRounds) {
+        if (watch.silentRounds >= suspectRounds && !watch.isCounted) {
+            watches.values().forEach(other -> other.isCounted = other.silentRounds > 0);
             mistakes = Math.min(MAX_MISTAKES, mistakes + 1);
             roundsSinceMistake = 0;
         }

@@ -73,6 +73,22 @@ class WatchesTest {
     }
 
     @Test
+    void eachOutageAddsPatienceOnceHoweverManyMembersItSilenced() {
+        List<Peer> cutOff = IntStream.range(2, 5)
+                .mapToObj(i -> new Peer(States.state(i, 1, 1), MemberStatus.UP, 0))
+                .toList();
+        watches.watch(cutOff);
+        for (int outage = 0; outage < 2; outage++) {
+            cutOff.forEach(watches::doubt);
+            rounds(3, true);
+            cutOff.forEach(member -> watches.refuted(member.node()));
+        }
+        watches.watch(List.of(peer));
+
+        assertEquals(6 + 2 * 4, 1 + rounds(40, true).indexOf(Step.ACCUSE));
+    }
+
+    @Test
     void doubtedMemberIsAskedUntilItAnswers() {
         watches.doubt(peer);
         assertEquals(1, rounds(1, true).size());
