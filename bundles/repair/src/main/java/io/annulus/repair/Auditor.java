@@ -85,6 +85,7 @@ final class Auditor {
         }
         Ring ring = usable.get();
         catchUp.look(ring);
+        round.ifPresent(continuous -> continuous.setYielding(catchUp.isRunning()));
         requested
                 .filter(asked -> !asked.isOver() && !asked.adopts(ring))
                 .ifPresent(asked -> asked.continueWith(

@@ -46,6 +46,10 @@ final class CatchUpRound {
         }
     }
 
+    boolean isRunning() {
+        return round.isPresent();
+    }
+
     void close() {
         round.ifPresent(Round::close);
     }

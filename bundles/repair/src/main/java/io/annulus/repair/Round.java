@@ -26,6 +26,8 @@ final class Round {
 
     private static final int TRIES = 3;
     private static final long PAUSE_NANOS = 1_000_000_000;
+    private static final int YIELDED_TURNS = 9;
+    private static final long LONGEST_YIELD_NANOS = 60 * PAUSE_NANOS;
 
     /**
      * What a round works with.
@@ -64,6 +66,7 @@ final class Round {
     private final Set<ArcPair.Id> unserved = new HashSet<>();
     private int tries;
     private boolean isResting;
+    private boolean isYielding;
     private long notBeforeNanos;
     private Cancellable timer = () -> {};
     private boolean over;
@@ -124,6 +127,11 @@ final class Round {
         unserved.clear();
         compared = 0;
         tries = 0;
+    }
+
+    /** Sets whether most of the time is left to a more urgent round. This one goes on, since that one may never reach its last arcs. */
+    void setYielding(boolean isYielding) {
+        this.isYielding = isYielding;
     }
 
     void close() {
@@ -226,6 +234,11 @@ final class Round {
                 unserved.add(comparison.pair().id());
             }
             means.health().failed(comparison.pair(), problem, environment.now());
+        }
+        if (isYielding) {
+            long now = environment.now();
+            long yielded = Math.min(LONGEST_YIELD_NANOS, YIELDED_TURNS * (now - comparison.beganNanos()));
+            notBeforeNanos = now + Math.max(notBeforeNanos - now, yielded);
         }
         isResting = true;
         means.copier().rest(comparison.beganNanos(), comparison.records() > 0, () -> {

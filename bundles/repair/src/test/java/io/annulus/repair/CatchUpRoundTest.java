@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.api.message.SumsRequest;
 import io.annulus.simulator.SimulatedNode;
+import io.annulus.simulator.fake.Layout;
 import io.annulus.simulator.fake.Seeds;
+import io.annulus.simulator.fake.TestRing;
 import io.annulus.spi.repair.MissedWrites;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -49,6 +51,36 @@ class CatchUpRoundTest {
 
         IntStream.range(0, KEYS).forEach(i -> assertEquals(Set.of(i), Movers.held(asker, "key" + i)));
         assertEquals(List.of(1, 1, 2, 2, 3, 3, 0, 0, 1), askedArcs);
+    }
+
+    @Test
+    void aContinuousRoundThatIsLateLeavesMostOfTheBudgetToCatchingUp() {
+        long alone = nanosToCatchUpUnderLoad(0);
+        long beside = nanosToCatchUpUnderLoad(1);
+
+        assertTrue(beside < 1.4 * alone, () -> beside + " ns, and " + alone + " ns without a continuous round");
+    }
+
+    private static long nanosToCatchUpUnderLoad(int compareSeconds) {
+        Movers busy = new Movers(Seeds.seed());
+        busy.config = new RepairConfig(4096, 2, 4, 1_000, 1 << 30, compareSeconds, 0);
+        busy.start();
+        busy.world.runFor(Duration.ofSeconds(11));
+        busy.ring = new TestRing(1, Layout.ownedByAll(busy.ring.members().subList(0, 3), 11));
+        busy.end();
+        SimulatedNode node = busy.nodes.get(0);
+        MissedWrites reports = new MissedWrites(node.storage().system());
+        node.run(() -> reports.report(succeeding()));
+        long began = busy.world.nanos();
+        Duration step = Duration.ofMillis(100);
+        for (int steps = 0; steps == 0 || reports.pending().isPresent(); steps++) {
+            assertTrue(steps < 3_000, "The node does not catch up.");
+            for (SimulatedNode each : busy.nodes) {
+                each.loop().background().noteClients(each.time().nanos(), step.toNanos() / 10, 1_000);
+            }
+            busy.world.runFor(step);
+        }
+        return busy.world.nanos() - began;
     }
 
     @Test
