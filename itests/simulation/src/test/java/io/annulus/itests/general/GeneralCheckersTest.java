@@ -119,6 +119,18 @@ class GeneralCheckersTest {
 
     @Tag("thorough")
     @Test
+    void aZoneThatIsLostSoonAfterAShortPartitionIsMarkedDownInTime() {
+        assertEquals(List.of(), GeneralRun.of(Plan.of(3_133_283), Seams.NONE).violations());
+    }
+
+    @Tag("thorough")
+    @Test
+    void aNodeCatchesUpUnderFullLoadBesideContinuousAntiEntropy() {
+        assertEquals(List.of(), GeneralRun.of(Plan.of(3_135_829), Seams.NONE).violations());
+    }
+
+    @Tag("thorough")
+    @Test
     void aFeedThatHidesItsGaps() {
         assertFound(
                 "nor a gap",
