@@ -68,6 +68,7 @@ final class Round {
     private boolean isResting;
     private boolean isYielding;
     private long notBeforeNanos;
+    private long yieldEndNanos;
     private Cancellable timer = () -> {};
     private boolean over;
 
@@ -79,6 +80,7 @@ final class Round {
         this.total = pairs.size();
         this.todo.addAll(pairs);
         this.notBeforeNanos = environment.now();
+        this.yieldEndNanos = notBeforeNanos;
     }
 
     void start() {
@@ -129,7 +131,7 @@ final class Round {
         tries = 0;
     }
 
-    /** Sets whether most of the time is left to a more urgent round. This one goes on, since that one may never reach its last arcs. */
+    /** Sets whether to pause after each comparison, for a more urgent round. This one goes on, since that one may never reach its last arcs. */
     void setYielding(boolean isYielding) {
         this.isYielding = isYielding;
     }
@@ -170,7 +172,7 @@ final class Round {
 
     /** Begins what may begin now; called whenever something has ended, and when it is time for the next one. */
     private void goOn() {
-        while (isIdle() && !todo.isEmpty() && environment.now() - notBeforeNanos >= 0) {
+        while (isIdle() && !todo.isEmpty() && nanosUntilDue() <= 0) {
             // By the schedule and not from now, so that a slow comparison does not delay the end of the round.
             notBeforeNanos += manner.intervalNanos();
             begin(todo.remove());
@@ -188,7 +190,12 @@ final class Round {
             notBeforeNanos = environment.now() + PAUSE_NANOS;
         }
         timer.cancel();
-        timer = environment.loop().schedule(notBeforeNanos - environment.now(), this::goOn);
+        timer = environment.loop().schedule(nanosUntilDue(), this::goOn);
+    }
+
+    private long nanosUntilDue() {
+        long now = environment.now();
+        return Math.max(notBeforeNanos - now, yieldEndNanos - now);
     }
 
     private boolean isIdle() {
@@ -237,8 +244,7 @@ final class Round {
         }
         if (isYielding) {
             long now = environment.now();
-            long yielded = Math.min(LONGEST_YIELD_NANOS, YIELDED_TURNS * (now - comparison.beganNanos()));
-            notBeforeNanos = now + Math.max(notBeforeNanos - now, yielded);
+            yieldEndNanos = now + Math.min(LONGEST_YIELD_NANOS, YIELDED_TURNS * (now - comparison.beganNanos()));
         }
         isResting = true;
         means.copier().rest(comparison.beganNanos(), comparison.records() > 0, () -> {
