@@ -56,6 +56,8 @@ final class Stage {
     /** The number of storms and sick disks that have not ended. */
     int runningFaults;
 
+    final List<Weather.Interruption> interruptions = new ArrayList<>();
+
     private final Set<String> violations = new LinkedHashSet<>();
     private final Consumer<String> log;
     private long ticks;

@@ -46,6 +46,9 @@ final class Weather {
     private boolean hasEnded;
     private int storms;
 
+    /** A moment in which a node loses all messages. Clients cause these, so they also happen in calm weather. */
+    record Interruption(SimulatedAnnulus node, long fromNanos, long toNanos) {}
+
     Weather(Stage stage) {
         this.stage = stage;
         if (stage.plan.has(Ingredient.LINK_CUTS)) {
@@ -61,8 +64,12 @@ final class Weather {
         }
         Duration delay = Duration.ofNanos(stage.random.between(1_000_000, 3_500_000));
         stage.world.after(delay, () -> {
+            Duration length = Duration.ofMillis(INTERRUPTION_MILLIS - 1).minus(delay);
+            long now = stage.world.nanos();
+            stage.note("FAULT " + call.node().node() + " is cut off for " + length.toMillis() + " ms");
+            stage.interruptions.add(new Interruption(call.node(), now, now + length.toNanos()));
             Cancellable cut = stage.world.network().isolate(call.node().node());
-            stage.world.after(Duration.ofMillis(INTERRUPTION_MILLIS - 1).minus(delay), cut::cancel);
+            stage.world.after(length, cut::cancel);
         });
         return options.withTimeoutMillis(INTERRUPTION_MILLIS);
     }

@@ -14,6 +14,8 @@ import java.util.Optional;
 record ZoneLoss(Stage stage, Clients clients, NodeWork nodes, Weather weather) {
 
     private static final Duration LONGEST_LOSS = Duration.ofSeconds(20);
+    /** In calm weather, the messages of a put have arrived after this time. */
+    private static final Duration EXCHANGE = Duration.ofMillis(10);
 
     /** Returns whether a zone was lost. */
     boolean strike(Region region) {
@@ -82,7 +84,7 @@ record ZoneLoss(Stage stage, Clients clients, NodeWork nodes, Weather weather) {
                 .ifPresent(ring -> puts.stream()
                         .filter(put -> !Generation.of(ring.agreed(), put.key.space().keyspace)
                                 .isDropped())
-                        .filter(put -> hasEnoughNodes(put, ring, left))
+                        .filter(put -> hasEnoughNodes(put, ring, left) && !wasInterrupted(put, left))
                         .filter(put -> stage.checks.isOwed(Excuse.WRONG_CLOCK.when(lacksClock(put))))
                         .forEach(put ->
                                 stage.violation("available", put + " failed although W members were reachable")));
@@ -94,6 +96,14 @@ record ZoneLoss(Stage stage, Clients clients, NodeWork nodes, Weather weather) {
                 && stage.clocks
                         .since(put.origin.machines(), put.startNanos - LONGEST_LOSS.toNanos())
                         .isWrong();
+    }
+
+    /** Unlike Aeron, the simulated network does not retransmit what a short cut has lost. */
+    private boolean wasInterrupted(Write put, List<SimulatedAnnulus> left) {
+        return stage.interruptions.stream()
+                .anyMatch(cut -> left.contains(cut.node())
+                        && cut.fromNanos() <= put.startNanos + EXCHANGE.toNanos()
+                        && cut.toNanos() >= put.startNanos);
     }
 
     private static boolean hasEnoughNodes(Write put, Ring ring, List<SimulatedAnnulus> left) {

@@ -131,6 +131,12 @@ class GeneralCheckersTest {
 
     @Tag("thorough")
     @Test
+    void aNodeThatIsCutOffForAMomentDuringTheLossOfAZoneDoesNotCountAsReachable() {
+        assertEquals(List.of(), GeneralRun.of(Plan.of(3_140_918), Seams.NONE).violations());
+    }
+
+    @Tag("thorough")
+    @Test
     void aFeedThatHidesItsGaps() {
         assertFound(
                 "nor a gap",
