@@ -2,6 +2,7 @@ package io.annulus.api.transfer;
 
 import io.annulus.api.bulk.Records;
 import io.annulus.api.bulk.StoredRecord;
+import io.annulus.spi.backup.ReceivedDeletes;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -23,7 +24,8 @@ import java.util.zip.CheckedInputStream;
  * <pre>
  *   1  first: u8 format 1, i64 start of the export, the mode in ASCII
  *   2  a record: u16 length of the key, the key, the record
- *   3  last: the CRC-32 of all bytes before this frame; nothing in the files of earlier releases
+ *   3  last: the CRC-32 of all bytes before this frame; nothing in the files of earlier releases. After it, optionally,
+ *      the two i64 of {@link ReceivedDeletes}
  * </pre>
  */
 final class ExactFormat implements FileFormat {
@@ -79,6 +81,20 @@ final class ExactFormat implements FileFormat {
         seal(out, frame(END, Integer.BYTES).putInt(checksum));
     }
 
+    static void end(OutputStream out, int checksum, ReceivedDeletes received) throws IOException {
+        seal(
+                out,
+                frame(END, Integer.BYTES + 2 * Long.BYTES)
+                        .putInt(checksum)
+                        .putLong(received.linkedMillis())
+                        .putLong(received.separatedMillis()));
+    }
+
+    /** Up to when a file has the deletes of other regions. Call it after the last record. */
+    static Optional<ReceivedDeletes> received(Source source) {
+        return source instanceof Frames frames ? frames.received : Optional.empty();
+    }
+
     @Override
     public Source read(InputStream file, Records records) throws IOException {
         CheckedInputStream in = new CheckedInputStream(file, new CRC32());
@@ -110,6 +126,7 @@ final class ExactFormat implements FileFormat {
         private final Origin origin;
         private long offset = MAGIC.length;
         private long nextOffset = offset;
+        private Optional<ReceivedDeletes> received = Optional.empty();
 
         Frames(CheckedInputStream in, Records records) throws IOException {
             this.in = in;
@@ -134,6 +151,9 @@ final class ExactFormat implements FileFormat {
             if (frame.get(0) == END) {
                 if (frame.remaining() >= Integer.BYTES && frame.getInt() != checksum) {
                     throw damaged("has lost or gained records before its end");
+                }
+                if (frame.remaining() >= 2 * Long.BYTES) {
+                    received = Optional.of(new ReceivedDeletes(frame.getLong(), frame.getLong()));
                 }
                 if (in.read() >= 0) {
                     throw damaged("has more bytes after its end");

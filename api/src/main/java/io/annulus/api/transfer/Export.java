@@ -6,6 +6,8 @@ import io.annulus.api.bulk.Chunk;
 import io.annulus.api.bulk.Cursor;
 import io.annulus.api.bulk.StoredRecord;
 import io.annulus.api.cluster.NodeId;
+import io.annulus.spi.backup.ExportSource;
+import io.annulus.spi.backup.ReceivedDeletes;
 import io.annulus.spi.health.Blocking;
 import java.io.IOException;
 import java.io.InputStream;
@@ -13,6 +15,7 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -34,6 +37,7 @@ public final class Export {
     private final Continuity continuity;
     private final KeySample sample = new KeySample();
     private long startMillis;
+    private Optional<ReceivedDeletes> received = Optional.empty();
     private long keys;
     private boolean acceptsMissing;
     private boolean hasMetDoubt;
@@ -96,7 +100,26 @@ public final class Export {
                 progress.note("The file may lack writes, because nodes " + hiding
                         + " do not reply or their hints are not delivered.");
             }
+            work.awaitDeletes();
             return work.writeOrExplain(partial, Cursor.start()).keys();
+        }
+    }
+
+    /** The values of other formats, and of a linearizable keyspace, are imported as new writes. */
+    private void awaitDeletes() throws InterruptedException {
+        if (format instanceof ExactFormat
+                && !keyspace.settings().linearizable()
+                && keyspace.records() instanceof ExportSource source) {
+            received = Retries.call(
+                    progress,
+                    () -> source.mayLackDeletes()
+                            ? Blocking.await(source.awaitDeletes())
+                            : Optional.of(ReceivedDeletes.ALL));
+            if (received.filter(deletes -> deletes.linkedMillis() != Long.MAX_VALUE)
+                    .isPresent()) {
+                progress.note(
+                        "The file may lack writes and deletes of another region, so a later merge may be refused. To avoid that, run kv:regions --catch-up REGION, and export again.");
+            }
         }
     }
 
@@ -116,8 +139,10 @@ public final class Export {
         Export work = new Export(keyspace, file, format, progress);
         try (PartialFile partial = new PartialFile(file, keyspace.records())) {
             partial.lock();
-            return work.writeOrExplain(
-                    partial, work.restore(partial, work.checkpoint.load(7).orElseThrow(none)));
+            Optional<List<String>> withoutDeletes = work.checkpoint.load(7);
+            List<String> saved =
+                    work.checkpoint.load(9).or(() -> withoutDeletes).orElseThrow(none);
+            return work.writeOrExplain(partial, work.restore(partial, saved));
         }
     }
 
@@ -184,7 +209,11 @@ public final class Export {
             }
             progress.at(keys, next.map(Cursor::position).orElse(1.0));
         }
-        format.end(partial.out(), partial.checksum());
+        if (received.isEmpty()) {
+            format.end(partial.out(), partial.checksum());
+        } else {
+            ExactFormat.end(partial.out(), partial.checksum(), received.get());
+        }
         partial.sync();
         checkpoint.delete();
         partial.publish();
@@ -223,7 +252,10 @@ public final class Export {
 
     private void save(PartialFile partial, Cursor next) throws IOException {
         partial.sync();
-        checkpoint.save(continuity.text(), partial.size(), partial.checksum(), startMillis, keys, next, sample.text());
+        List<Object> values = new ArrayList<>(
+                List.of(continuity.text(), partial.size(), partial.checksum(), startMillis, keys, next, sample.text()));
+        received.ifPresent(deletes -> values.addAll(List.of(deletes.linkedMillis(), deletes.separatedMillis())));
+        checkpoint.save(values.toArray());
     }
 
     private Cursor restore(PartialFile partial, List<String> saved) throws IOException, InterruptedException {
@@ -236,6 +268,9 @@ public final class Export {
         keys = Long.parseLong(saved.get(4));
         Cursor next = Cursor.parse(saved.get(5));
         sample.restore(saved.get(6));
+        if (saved.size() > 7) {
+            received = Optional.of(new ReceivedDeletes(Long.parseLong(saved.get(7)), Long.parseLong(saved.get(8))));
+        }
         if (!sample.survivesIn(keyspace, next, progress)) {
             throw new IllegalStateException(
                     "The first keys of the export have all been deleted or replaced, so the keyspace may have been truncated. Start it again.");

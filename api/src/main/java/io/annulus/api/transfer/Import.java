@@ -10,6 +10,7 @@ import io.annulus.api.bulk.Cursor;
 import io.annulus.api.bulk.Records;
 import io.annulus.api.bulk.StoredRecord;
 import io.annulus.spi.backup.ImportTarget;
+import io.annulus.spi.backup.ReceivedDeletes;
 import io.annulus.spi.consensus.LeaseKeys;
 import io.annulus.spi.health.Blocking;
 import java.io.IOException;
@@ -31,7 +32,10 @@ public final class Import {
     public enum Existing {
         /** Refuse to import. */
         REFUSE,
-        /** Keep later writes and deletes. It needs an exact export that is younger than the tombstone retention, and a keyspace that is not linearizable. */
+        /**
+         * Keep later writes and deletes. It needs an exact export that is younger than the tombstone retention, and a keyspace that is not linearizable.
+         * An export whose region had not caught up can be merged only until the next purge.
+         */
         MERGE,
         /** The same with an export of any age, although keys that were deleted and purged since then come back. */
         MERGE_ANY_AGE,
@@ -46,6 +50,10 @@ public final class Import {
     public record Result(long keys, Optional<FileFormat.Origin> origin) {}
 
     private static final long ANY_AGE = Long.MAX_VALUE;
+
+    private static final String LACKS_DELETES =
+            "The export's region had not caught up with another one, whose deletes may have been purged since,"
+                    + " so a merge could bring deleted keys back. Import into an empty keyspace, or choose merge-any-age.";
 
     private static final int BATCH_KEYS = 4_096;
     private static final int SAMPLED_KEYS = 256;
@@ -63,6 +71,7 @@ public final class Import {
     private final String fileVersion;
     private final List<String> notes = new ArrayList<>();
     private Optional<FileFormat.Origin> origin;
+    private Optional<ReceivedDeletes> received;
     private long records;
     private long keys;
     private boolean joins;
@@ -204,6 +213,7 @@ public final class Import {
                 expired += record.values().size() - live.values().size();
             }
             notes.addAll(source.notes());
+            received = ExactFormat.received(source);
         }
         if (leases > 0) {
             notes.add("Left out " + leases + " leases.");
@@ -318,6 +328,18 @@ public final class Import {
                             + retention.toHours()
                             + " hours, so a merge could bring deleted keys back. Import into an empty keyspace, or choose merge-any-age.");
         }
+        if (lacksPurgedDeletes()) {
+            throw notAdmitted(LACKS_DELETES);
+        }
+    }
+
+    /** Only a merge is as old as its export. A purge is announced well before it removes a tombstone, so one check covers a batch. */
+    private boolean lacksPurgedDeletes() throws InterruptedException {
+        ReceivedDeletes deletes = received.orElse(ReceivedDeletes.ALL);
+        return !deletes.equals(ReceivedDeletes.ALL)
+                && asOfMillis == origin.orElseThrow().startMillis()
+                && keyspace.records() instanceof ImportTarget target
+                && deletes.isBehind(Retries.call(progress, () -> Blocking.await(target.purges())));
     }
 
     /** A restore records the history of its backup instead, and an operator who has chosen any age has accepted that deleted keys come back. */
@@ -326,7 +348,7 @@ public final class Import {
             Retries.call(
                     progress,
                     () -> Blocking.await(
-                            target.announceImport(origin.orElseThrow().startMillis())));
+                            target.announceImport(origin.orElseThrow().startMillis(), received)));
         }
     }
 
@@ -394,6 +416,9 @@ public final class Import {
             throw new IOException(
                     file
                             + " changed during the import, which may have written some of its keys. Import it again when it is complete.");
+        }
+        if (lacksPurgedDeletes()) {
+            throw new IllegalStateException(LACKS_DELETES + " The keys that were merged before the purge stay.");
         }
         Records target = keyspace.records();
         Retries.batch(

@@ -1,5 +1,6 @@
 package io.annulus.spi.backup;
 
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /** Implemented by a node's {@code Records}, so that links to other regions know the age of imported records. */
@@ -10,7 +11,11 @@ public interface ImportTarget {
      * Does not block; any thread.
      *
      * @param exportMillis the wall time at which the export began
+     * @param received what the export got from {@link ExportSource#awaitDeletes}
      * @return whether it is so old that it counts as {@link RestoredData}
      */
-    CompletionStage<Boolean> announceImport(long exportMillis);
+    CompletionStage<Boolean> announceImport(long exportMillis, Optional<ReceivedDeletes> received);
+
+    /** How far the keyspace has been purged. Does not block; any thread. */
+    CompletionStage<PurgeHistory> purges();
 }

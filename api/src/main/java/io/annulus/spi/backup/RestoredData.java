@@ -24,7 +24,7 @@ public record RestoredData(long generation, long epoch, PurgeHistory purges) {
                         data.generation == Generation.of(agreed, keyspace).epoch());
     }
 
-    /** The start of the oldest export, or 0 if a backup was restored: only an export's shared time exceeds its announced one. */
+    /** The time up to which every imported export has all deletes, or 0 if a backup was restored: only an export's shared time exceeds its announced one. */
     public long exportMillis() {
         return purges.sharedMillis() > purges.announcedMillis() ? purges.sharedMillis() : 0;
     }

@@ -81,6 +81,7 @@ import io.annulus.replication.replica.PastPurges;
 import io.annulus.replication.replica.PurgeHorizon;
 import io.annulus.replication.retire.Retirer;
 import io.annulus.replication.scan.ScanHandler;
+import io.annulus.replication.tombstone.ExportHistory;
 import io.annulus.replication.tombstone.Forgetter;
 import io.annulus.replication.tombstone.ImportHistory;
 import io.annulus.replication.tombstone.PurgedTimes;
@@ -255,6 +256,7 @@ final class RequestPath {
                         new RecordParts(
                                 annulus.hintWaits()::awaitStandIns,
                                 purged,
+                                new ExportHistory(node, purged),
                                 new ImportHistory(node, environment.rings(), purged, agreedRetention.retention()),
                                 environment.storage()::space)),
                 new Notifications(keys, environment.versioning(), subscriptions),

@@ -37,7 +37,10 @@ import io.annulus.api.type.Change;
 import io.annulus.api.type.DataType;
 import io.annulus.api.type.Field;
 import io.annulus.api.type.Reading;
+import io.annulus.spi.backup.ExportSource;
 import io.annulus.spi.backup.ImportTarget;
+import io.annulus.spi.backup.PurgeHistory;
+import io.annulus.spi.backup.ReceivedDeletes;
 import io.annulus.spi.health.MapObserver;
 import io.annulus.testkit.Operation.Request;
 import io.annulus.testkit.wiring.SimulatedAnnulus;
@@ -281,10 +284,25 @@ final class DrivenKeyspace implements Keyspace, MapObserver.Source {
         return new DrivenRecords();
     }
 
-    private final class DrivenRecords implements Records, ImportTarget {
+    private final class DrivenRecords implements Records, ExportSource, ImportTarget {
         @Override
-        public CompletionStage<Boolean> announceImport(long exportMillis) {
-            return asking(real -> ((ImportTarget) real.records()).announceImport(exportMillis));
+        public CompletionStage<Boolean> announceImport(long exportMillis, Optional<ReceivedDeletes> received) {
+            return asking(real -> ((ImportTarget) real.records()).announceImport(exportMillis, received));
+        }
+
+        @Override
+        public CompletionStage<PurgeHistory> purges() {
+            return asking(real -> ((ImportTarget) real.records()).purges());
+        }
+
+        @Override
+        public boolean mayLackDeletes() {
+            return whileUp(real -> ((ExportSource) real.records()).mayLackDeletes());
+        }
+
+        @Override
+        public CompletionStage<Optional<ReceivedDeletes>> awaitDeletes() {
+            return asking(real -> ((ExportSource) real.records()).awaitDeletes());
         }
 
         @Override

@@ -130,6 +130,19 @@ class TransferFailureTest {
     }
 
     @Test
+    void anExportIsResumedFromTheSevenValuesOfAnEarlierRelease() throws Exception {
+        interruptExport();
+        Path checkpoint = file.resolveSibling("backup.progress");
+        List<String> lines = Files.readAllLines(checkpoint);
+        String values = String.join("\n", lines.subList(1, 8));
+        Files.write(checkpoint, List.of(lines.get(0), values, Integer.toHexString(values.hashCode())));
+
+        resume(orders);
+
+        assertEquals(KEYS, verify(file).keys());
+    }
+
+    @Test
     void aTruncationEndsARunningExport() {
         fill(KEYS, "monday");
 
@@ -173,7 +186,7 @@ class TransferFailureTest {
         fill(2, "monday");
         export(Progress.NONE);
         byte[] whole = Files.readAllBytes(file);
-        int lastFrameBytes = 13;
+        int lastFrameBytes = 29;
 
         for (int kept = 0; kept < whole.length - lastFrameBytes; kept++) {
             Files.write(

@@ -54,7 +54,7 @@ public final class LinkChanges {
 
     private LinkChanges() {}
 
-    /** When a keyspace was last known to be empty, or 0. An imported export sets that time back to its start, and a restored backup to 0. */
+    /** When a keyspace was last known to be empty, or 0. An imported export sets that time back to its start or earlier, and a restored backup to 0. */
     public static long emptyMillis(AgreedValues agreed, String keyspace) {
         return Math.min(
                 Separations.emptiedMillis(agreed, keyspace),

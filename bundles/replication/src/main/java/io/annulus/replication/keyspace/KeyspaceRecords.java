@@ -24,9 +24,13 @@ import io.annulus.replication.keys.CheckedKeys;
 import io.annulus.replication.lease.NodeLeases;
 import io.annulus.replication.operation.Caller;
 import io.annulus.replication.scan.PageScan;
+import io.annulus.replication.tombstone.ExportHistory;
 import io.annulus.replication.write.Writes;
 import io.annulus.spi.backup.BackupSource;
+import io.annulus.spi.backup.ExportSource;
 import io.annulus.spi.backup.ImportTarget;
+import io.annulus.spi.backup.PurgeHistory;
+import io.annulus.spi.backup.ReceivedDeletes;
 import io.annulus.spi.consensus.AcceptedLosses;
 import io.annulus.spi.consensus.LeaseBreaks;
 import io.annulus.spi.consensus.LossHistory;
@@ -53,7 +57,7 @@ import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 
 /** Exports and imports whole records for one consumer. Any thread; never blocks. */
-public final class KeyspaceRecords implements Records, OnDisk, LossHistory, ImportTarget {
+public final class KeyspaceRecords implements Records, OnDisk, LossHistory, ExportSource, ImportTarget {
     private final Caller caller;
     private final RecordParts parts;
     private final Pages pages;
@@ -140,9 +144,25 @@ public final class KeyspaceRecords implements Records, OnDisk, LossHistory, Impo
     }
 
     @Override
-    public CompletionStage<Boolean> announceImport(long exportMillis) {
+    public CompletionStage<Boolean> announceImport(long exportMillis, Optional<ReceivedDeletes> received) {
         return caller.run(Operation.GET, 0, 0, (keyspace, leftMillis, done) -> parts.imports()
-                .announce(keyspace, exportMillis, done));
+                .announce(keyspace, exportMillis, received, done));
+    }
+
+    @Override
+    public CompletionStage<PurgeHistory> purges() {
+        return backupSource().purges();
+    }
+
+    @Override
+    public boolean mayLackDeletes() {
+        return parts.exports().mayLackDeletes(caller.settings().name());
+    }
+
+    @Override
+    public CompletionStage<Optional<ReceivedDeletes>> awaitDeletes() {
+        return caller.run(Operation.GET, 0, ExportHistory.MOST_MILLIS, (keyspace, leftMillis, done) -> parts.exports()
+                .awaitDeletes(keyspace, done::onResult));
     }
 
     private CompletionStage<List<KeyResult<Receipt>>> importing(

@@ -5,13 +5,15 @@ import io.annulus.api.cluster.NodeId;
 import io.annulus.api.runtime.Completion;
 import io.annulus.replication.context.KeyspaceState;
 import io.annulus.replication.operation.Caller;
+import io.annulus.replication.tombstone.ExportHistory;
 import io.annulus.replication.tombstone.ImportHistory;
 import io.annulus.replication.tombstone.PurgedTimes;
 import io.annulus.spi.storage.OnDisk;
 import java.util.Set;
 
 /** What the node tells exports, imports and backups of its hints, purges and disk. */
-public record RecordParts(StandIns standIns, PurgedTimes purged, ImportHistory imports, OnDisk disk) {
+public record RecordParts(
+        StandIns standIns, PurgedTimes purged, ExportHistory exports, ImportHistory imports, OnDisk disk) {
     static final int STAND_IN_MILLIS = 3_500;
 
     /** Waits on the event loop for the hints that could hide a write. */

@@ -10,11 +10,13 @@ import io.annulus.replication.context.KeyspaceState;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Retention;
 import io.annulus.spi.backup.PurgeHistory;
+import io.annulus.spi.backup.ReceivedDeletes;
 import io.annulus.spi.backup.RestoredData;
 import io.annulus.spi.region.PurgedTime;
 import io.annulus.spi.region.Separations;
 import io.annulus.spi.ring.AgreedValues;
 import io.annulus.spi.ring.Generation;
+import java.util.Optional;
 
 /**
  * Corrects what a ring tells other regions about a keyspace that takes an exact export. The records may be older than the last time at which it was empty
@@ -23,7 +25,8 @@ import io.annulus.spi.ring.Generation;
 public record ImportHistory(NodeContext node, RingService rings, PurgedTimes purged, Retention retention) {
 
     /** See {@link io.annulus.spi.backup.ImportTarget#announceImport}. */
-    public void announce(KeyspaceState keyspace, long exportMillis, Completion<Boolean> done) {
+    public void announce(
+            KeyspaceState keyspace, long exportMillis, Optional<ReceivedDeletes> received, Completion<Boolean> done) {
         // A linearizable keyspace takes the values as new writes.
         if (keyspace.hasAcceptors() || node.ring().featureLevel() < FeatureLevel.THIRD) {
             done.onResult(false);
@@ -34,7 +37,7 @@ public record ImportHistory(NodeContext node, RingService rings, PurgedTimes pur
                 assumedMillis(keyspace, exportMillis),
                 isStored -> purged.confirm(isKnown -> {
                     if (isStored && isKnown) {
-                        recordIfOld(keyspace, exportMillis, done);
+                        recordIfOld(keyspace, exportMillis, receivedMillis(keyspace, received), done);
                     } else {
                         done.onFailure(refusal("Most members do not reply. Start them, and retry."));
                     }
@@ -53,17 +56,25 @@ public record ImportHistory(NodeContext node, RingService rings, PurgedTimes pur
                 : PurgedTime.covering(readMillis - keepMillis, keepMillis);
     }
 
-    private void recordIfOld(KeyspaceState keyspace, long exportMillis, Completion<Boolean> done) {
+    /** A file that does not say may lack any delete. A keyspace that gets its first sender later is checked then, because it holds data. */
+    private long receivedMillis(KeyspaceState keyspace, Optional<ReceivedDeletes> received) {
+        return received.map(ReceivedDeletes::earliestMillis)
+                .orElse(ExportHistory.hasSenders(node.ring().agreed(), keyspace.name()) ? 0 : Long.MAX_VALUE);
+    }
+
+    private void recordIfOld(KeyspaceState keyspace, long exportMillis, long receivedMillis, Completion<Boolean> done) {
         // An announced time lies some way after its tombstones, so alone it would also suspect an export that a merge
         // accepts.
         boolean precedesPurge =
                 exportMillis < Math.min(purged.announcedMillis(keyspace), PurgeScan.oldMillis(node, retention));
+        long completeMillis = Math.min(exportMillis, receivedMillis);
         if (!precedesPurge
-                && exportMillis >= Separations.emptiedMillis(node.ring().agreed(), keyspace.name())) {
+                && receivedMillis >= purged.announcedMillis(keyspace)
+                && completeMillis >= Separations.emptiedMillis(node.ring().agreed(), keyspace.name())) {
             done.onResult(false);
             return;
         }
-        PurgeHistory export = new PurgeHistory(precedesPurge ? 0 : exportMillis, 0, 0);
+        PurgeHistory export = new PurgeHistory(precedesPurge ? 0 : completeMillis, 0, 0);
         rings.agree(
                 ring -> recorded(ring, keyspace.name(), export),
                 Completion.of(ring -> done.onResult(true), failure -> done.onFailure(refusal(failure.getMessage()))));

@@ -7,6 +7,7 @@ import io.annulus.api.Lease;
 import io.annulus.api.Leases;
 import io.annulus.api.bulk.Records;
 import io.annulus.api.lock.LockLostException;
+import io.annulus.spi.backup.ExportSource;
 import io.annulus.spi.backup.ImportTarget;
 import io.annulus.testkit.wiring.SimulatedAnnulus;
 import java.lang.reflect.InvocationTargetException;
@@ -67,8 +68,9 @@ final class Callers {
 
     /** Requests of a process that is gone never end. Nor does {@code lost}, because a lock would block the world's thread in it. */
     private <T> T waiting(Class<T> type, Object real, BooleanSupplier lives) {
-        Class<?>[] types =
-                real instanceof ImportTarget ? new Class<?>[] {type, ImportTarget.class} : new Class<?>[] {type};
+        Class<?>[] types = real instanceof ImportTarget
+                ? new Class<?>[] {type, ExportSource.class, ImportTarget.class}
+                : new Class<?>[] {type};
         return type.cast(Proxy.newProxyInstance(type.getClassLoader(), types, (self, method, arguments) -> {
             boolean isSilent = method.getReturnType() == CompletionStage.class
                     && (!lives.getAsBoolean() || method.getName().equals("lost"));

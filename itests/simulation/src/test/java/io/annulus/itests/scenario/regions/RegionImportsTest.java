@@ -4,8 +4,10 @@ import static io.annulus.itests.scenario.regions.Carts.KEYSPACE;
 import static io.annulus.itests.scenario.regions.Carts.assertHas;
 import static io.annulus.itests.scenario.regions.Carts.carts;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.annulus.api.Keyspace;
+import io.annulus.api.bulk.Cursor;
 import io.annulus.api.bulk.Records;
 import io.annulus.api.region.LinkStatus;
 import io.annulus.api.region.RegionLink.Direction;
@@ -13,17 +15,26 @@ import io.annulus.api.transfer.Export;
 import io.annulus.api.transfer.FileFormat;
 import io.annulus.api.transfer.Import;
 import io.annulus.api.transfer.Progress;
+import io.annulus.api.transfer.SlicedExport;
+import io.annulus.replication.TombstoneConfig;
+import io.annulus.rig.sim.RingSetup;
 import io.annulus.rig.sim.SimulatedRegion;
 import io.annulus.rig.sim.SimulatedRegions;
 import io.annulus.spi.backup.ImportTarget;
+import io.annulus.spi.backup.ReceivedDeletes;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,10 +44,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A region that is restored from an exact export neither keeps nor takes deleted keys in silence. */
 class RegionImportsTest {
     private static final String MISSED_PURGE = "may hold keys that region east has deleted";
+    private static final Progress INTERRUPTS = (keys, share) -> {
+        throw new CancellationException();
+    };
 
     private final SimulatedRegions rings = new SimulatedRegions();
-    private final SimulatedRegion east = rings.region("east", carts(1));
-    private final SimulatedRegion west = rings.region("west", carts(1));
+    private final SimulatedRegion east = rings.region("east", setup());
+    private final SimulatedRegion west = rings.region("west", setup());
+    private final List<String> notes = new ArrayList<>();
 
     @TempDir
     Path directory;
@@ -70,7 +85,7 @@ class RegionImportsTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aNewClusterAssumesPurgesBeforeItsExport(boolean hasImported) throws Exception {
-        SimulatedRegion successor = rings.region("successor", carts(1));
+        SimulatedRegion successor = rings.region("successor", setup());
         if (hasImported) {
             east.put("early", "salt");
             export(east);
@@ -112,7 +127,7 @@ class RegionImportsTest {
         east.purge("gone");
         export(east);
         west.await(((ImportTarget) west.keyspace(1).records())
-                .announceImport(west.node(1).clock().millis()));
+                .announceImport(west.node(1).clock().millis(), Optional.of(ReceivedDeletes.ALL)));
         rings.link(east, west, Direction.SEND);
         rings.seconds(10);
         assertEquals(Set.of(), west.get("kept"));
@@ -138,6 +153,159 @@ class RegionImportsTest {
         assertEquals(Set.of("rice"), west.get("late"));
     }
 
+    @ParameterizedTest
+    @CsvSource({"SEND, false", "SEND, true", "BOTH, false", "BOTH, true"})
+    void anExportFromBehindACutDoesNotCatchUp(Direction direction, boolean linksFirst) throws Exception {
+        exportWithoutADelete(direction);
+
+        restoreWest(direction, linksFirst);
+
+        assertHas(west.failToCatchUp(east), MISSED_PURGE);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"SEND, false", "SEND, true", "BOTH, false", "BOTH, true"})
+    void aMergeIsRefusedAfterThePurgeOfADeleteThatItsExportLacks(Direction direction, boolean intoEast)
+            throws Exception {
+        exportWithoutADelete(direction);
+        SimulatedRegion target = intoEast ? east : west;
+        target.put("kept", "milk");
+
+        assertHas(assertThrows(IllegalStateException.class, () -> merge(target)).getMessage(), "had not caught up");
+
+        assertEquals(Set.of(), target.get("gone"));
+    }
+
+    /** Backups and earlier releases write such files too. */
+    @ParameterizedTest
+    @CsvSource({"SEND", "BOTH"})
+    void aFileThatDoesNotSayWhichDeletesItHasIsChecked(Direction direction) throws Exception {
+        deleteBehindACut(direction);
+        SlicedExport.begin(driven(Keyspace.class, west.keyspace(1)), Progress.NONE)
+                .write(
+                        Cursor.start(),
+                        file(),
+                        FileFormat.EXACT,
+                        west.node(1).clock().millis(),
+                        Progress.NONE);
+        healAndPurge();
+
+        merge(west);
+
+        assertHas(west.failToCatchUp(east), MISSED_PURGE);
+    }
+
+    @Test
+    void anExportOfADetachedRegionDoesNotCatchUp() throws Exception {
+        share(Direction.SEND);
+        east.detach(west);
+        west.detach(east);
+        east.purge("gone");
+        export(west);
+        rings.link(east, west, Direction.SEND);
+
+        restoreWest(Direction.SEND, true);
+
+        assertHas(west.failToCatchUp(east), MISSED_PURGE);
+    }
+
+    @Test
+    void aDetachedRegionMergesItsOwnExportAfterItsOwnPurge() throws Exception {
+        share(Direction.BOTH);
+        west.detach(east);
+        west.put("kept", "milk");
+        west.purge("gone");
+        export(west);
+
+        merge(west);
+
+        assertEquals(Set.of("milk"), west.get("kept"));
+    }
+
+    @Test
+    void aMergeIsAllowedUntilThePurgeAndCannotBeResumedAfterIt() throws Exception {
+        deleteBehindACut(Direction.BOTH);
+        west.put("kept", "milk");
+        export(west);
+        assertHas(notes.toString(), "a later merge may be refused");
+        Keyspace keyspace = driven(Keyspace.class, west.keyspace(1));
+        assertThrows(
+                CancellationException.class,
+                () -> Import.run(keyspace, file(), FileFormat.EXACT, Import.Existing.MERGE, INTERRUPTS));
+        healAndPurge();
+
+        assertHas(
+                assertThrows(
+                                IllegalStateException.class,
+                                () -> Import.resume(keyspace, file(), FileFormat.EXACT, Progress.NONE))
+                        .getMessage(),
+                "had not caught up");
+
+        assertEquals(Set.of(), west.get("gone"));
+    }
+
+    @Test
+    void aMergeIsAlsoRefusedWhereAnotherSenderWasDetached() throws Exception {
+        SimulatedRegion north = rings.region("north", setup());
+        rings.link(east, north);
+        east.detach(north);
+        exportWithoutADelete(Direction.SEND);
+        east.put("kept", "milk");
+
+        assertHas(assertThrows(IllegalStateException.class, () -> merge(east)).getMessage(), "had not caught up");
+    }
+
+    /** Frozen with format 10: an export without records, which has the deletes up to 1,000 ms and began in the year 2100. */
+    @Test
+    void theTimeInAStoredExportIsRead() throws Exception {
+        Files.write(
+                file(),
+                Base64.getDecoder()
+                        .decode(
+                                "YW5udWx1cy1leHBvcnQKAQAAAA8BAAADuyzD2ABjYXVzYWyUZF2xAwAAABSFpnCwAAAAAAAAA+h//////////83n88E="));
+        share(Direction.BOTH);
+        east.put("kept", "milk");
+        east.purge("gone");
+
+        assertHas(assertThrows(IllegalStateException.class, () -> merge(west)).getMessage(), "had not caught up");
+    }
+
+    @Test
+    void aResumedExportKeepsWhatItsFirstAttemptLacked() throws Exception {
+        IntStream.range(0, 1_500).forEach(i -> west.put("k" + i, "milk"));
+        deleteBehindACut(Direction.BOTH);
+        Keyspace keyspace = driven(Keyspace.class, west.keyspace(1));
+        assertThrows(CancellationException.class, () -> Export.run(keyspace, file(), FileFormat.EXACT, INTERRUPTS));
+        healAndPurge();
+
+        Export.resume(keyspace, file(), FileFormat.EXACT, Progress.NONE);
+
+        assertHas(assertThrows(IllegalStateException.class, () -> merge(west)).getMessage(), "had not caught up");
+    }
+
+    /** An export that has waited for a cut link must still be young enough for a merge after a purge. */
+    private static RingSetup setup() {
+        return carts(1).tombstones(new TombstoneConfig(40_000, 6_000, Integer.MAX_VALUE));
+    }
+
+    private void exportWithoutADelete(Direction direction) throws IOException, InterruptedException {
+        deleteBehindACut(direction);
+        export(west);
+        healAndPurge();
+    }
+
+    private void deleteBehindACut(Direction direction) {
+        share(direction);
+        rings.cut(east, west);
+        east.delete("gone");
+        rings.seconds(60);
+    }
+
+    private void healAndPurge() {
+        rings.links.heal();
+        east.until("the purge", () -> east.hasPurged("gone") && west.hasPurged("gone"));
+    }
+
     private void share(Direction direction) {
         rings.link(east, west, direction);
         east.put("gone", "tea");
@@ -161,7 +329,15 @@ class RegionImportsTest {
     }
 
     private void export(SimulatedRegion region) throws IOException, InterruptedException {
-        Export.run(driven(Keyspace.class, region.keyspace(1)), file(), FileFormat.EXACT, Progress.NONE);
+        Export.run(driven(Keyspace.class, region.keyspace(1)), file(), FileFormat.EXACT, new Progress() {
+            @Override
+            public void at(long keys, double share) {}
+
+            @Override
+            public void note(String text) {
+                notes.add(text);
+            }
+        });
     }
 
     private void merge(SimulatedRegion region) throws IOException, InterruptedException {

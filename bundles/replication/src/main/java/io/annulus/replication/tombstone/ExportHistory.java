@@ -1,0 +1,70 @@
+package io.annulus.replication.tombstone;
+
+import io.annulus.api.bulk.Cursor;
+import io.annulus.api.runtime.Completion;
+import io.annulus.replication.context.KeyspaceState;
+import io.annulus.replication.context.NodeContext;
+import io.annulus.spi.backup.ExportSource;
+import io.annulus.spi.backup.ReceivedDeletes;
+import io.annulus.spi.region.Links;
+import io.annulus.spi.region.Separations;
+import io.annulus.spi.ring.AgreedValues;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+
+/** Finds out how far the deletes of other regions have arrived when an export begins; see {@link ExportSource}. */
+public record ExportHistory(NodeContext node, PurgedTimes purged) {
+    private static final int WAIT_MILLIS = 10_000;
+
+    /** The wait, and a reading of the time of purge. */
+    public static final int MOST_MILLIS = 2 * WAIT_MILLIS;
+
+    /** Whether a keyspace receives from a region, or has not caught up since it did. */
+    static boolean hasSenders(AgreedValues agreed, String keyspace) {
+        return !new Links(agreed).senders(keyspace).isEmpty()
+                || !Separations.regions(agreed, keyspace).isEmpty();
+    }
+
+    /** Any thread. */
+    public boolean mayLackDeletes(String keyspace) {
+        return node.ring()
+                .current()
+                .map(ring -> hasSenders(ring.agreed(), keyspace)
+                        || Separations.earliestMillis(ring.agreed(), keyspace) != Long.MAX_VALUE)
+                .orElse(true);
+    }
+
+    /** Event loop only. */
+    public void awaitDeletes(KeyspaceState keyspace, Consumer<Optional<ReceivedDeletes>> receiver) {
+        // Fails as any operation does on a node without a ring.
+        node.ring().place(keyspace, Cursor.start().first());
+        AgreedValues agreed = node.ring().agreed();
+        long separatedMillis = Separations.earliestMillis(agreed, keyspace.name());
+        if (hasSenders(agreed, keyspace.name()) || separatedMillis == Long.MAX_VALUE) {
+            awaitSenders(
+                    keyspace, millis -> receiver.accept(Optional.of(new ReceivedDeletes(millis, separatedMillis))));
+        } else {
+            // Restored data may never have been linked, so its time must not lead to a refusal.
+            receiver.accept(Optional.empty());
+        }
+    }
+
+    /** Without catching up, the time of purge counts: a purge of any delete that arrives later exceeds it. An outdated reading is only lower. */
+    private void awaitSenders(KeyspaceState keyspace, LongConsumer receiver) {
+        List<String> senders = node.ring().links().senders(keyspace.name());
+        Runnable behind = () -> purged.confirm(isKnown -> receiver.accept(purged.announcedMillis(keyspace)));
+        if (senders.isEmpty()) {
+            receiver.accept(Long.MAX_VALUE);
+            return;
+        }
+        node.otherRegions()
+                .ifPresentOrElse(
+                        regions -> regions.catchUp(
+                                senders,
+                                WAIT_MILLIS,
+                                Completion.of(done -> receiver.accept(Long.MAX_VALUE), failure -> behind.run())),
+                        behind);
+    }
+}
