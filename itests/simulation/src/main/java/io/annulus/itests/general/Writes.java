@@ -139,6 +139,20 @@ final class Writes {
                 });
     }
 
+    /** Returns false if the options have become invalid, because the operator has lowered N below their W. */
+    private boolean retry(Call call, Write write, WriteOptions options) {
+        try {
+            attempt(call, write, options, (same, result) -> {}, failure -> {});
+            return true;
+        } catch (IllegalArgumentException e) {
+            if (options.acks() <= call.keyspace().settings().copies()) {
+                throw e;
+            }
+            stage.note(call + " cannot retry " + write + ": " + e);
+            return false;
+        }
+    }
+
     private void settle(Call first, Write write, WriteOptions options) {
         Call.at(stage, first.region(), first.space())
                 .filter(call -> !hasEnded
@@ -146,8 +160,7 @@ final class Writes {
                         && call.era() == first.era()
                         && call.generation() == first.generation())
                 .ifPresent(call -> {
-                    if (stage.oneIn(2)) {
-                        attempt(call, write, options, (same, result) -> {}, failure -> {});
+                    if (stage.oneIn(2) && retry(call, write, options)) {
                         return;
                     }
                     call.send(

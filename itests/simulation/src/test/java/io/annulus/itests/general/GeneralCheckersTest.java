@@ -137,6 +137,12 @@ class GeneralCheckersTest {
 
     @Tag("thorough")
     @Test
+    void aWriteWhoseAcksExceedTheLoweredCopiesIsResolvedInsteadOfRetried() {
+        assertEquals(List.of(), GeneralRun.of(Plan.of(3_146_023), Seams.NONE).violations());
+    }
+
+    @Tag("thorough")
+    @Test
     void aFeedThatHidesItsGaps() {
         assertFound(
                 "nor a gap",
