@@ -141,6 +141,8 @@ final class Linking {
 
     /** One round of bringing all links back. Returns whether they are all there. */
     boolean restore() {
+        // Just after a restore, the only node that serves may be a client whose snapshot has an older ring.
+        all.stream().filter(Linking::isPausedInRing).forEach(paused::add);
         List.copyOf(paused).forEach(side -> pause(side, false));
         all.stream().filter(side -> !spacesOf(side).equals(added.get(side))).forEach(this::relink);
         for (Side side : all) {
@@ -297,6 +299,14 @@ final class Linking {
             paused.remove(side);
         }
         return isDetached;
+    }
+
+    private static boolean isPausedInRing(Side side) {
+        return side.own()
+                .ring()
+                .flatMap(ring -> new Links(ring.agreed()).to(side.other().name))
+                .filter(Links.Link::isPaused)
+                .isPresent();
     }
 
     private void pause(Side side, boolean isPaused) {

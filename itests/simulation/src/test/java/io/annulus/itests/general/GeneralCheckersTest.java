@@ -143,6 +143,12 @@ class GeneralCheckersTest {
 
     @Tag("thorough")
     @Test
+    void aLinkThatWasPausedInTheRestoredSnapshotsIsResumed() {
+        assertEquals(List.of(), GeneralRun.of(Plan.of(3_146_608), Seams.NONE).violations());
+    }
+
+    @Tag("thorough")
+    @Test
     void aFeedThatHidesItsGaps() {
         assertFound(
                 "nor a gap",
