@@ -115,10 +115,13 @@ public final class Export {
                     () -> source.mayLackDeletes()
                             ? Blocking.await(source.awaitDeletes())
                             : Optional.of(ReceivedDeletes.ALL));
-            if (received.filter(deletes -> deletes.linkedMillis() != Long.MAX_VALUE)
-                    .isPresent()) {
+            ReceivedDeletes deletes = received.orElse(ReceivedDeletes.ALL);
+            if (deletes.linkedMillis() != Long.MAX_VALUE) {
                 progress.note(
                         "The file may lack writes and deletes of another region, so a later merge may be refused. To avoid that, run kv:regions --catch-up REGION, and export again.");
+            } else if (deletes.separatedMillis() != Long.MAX_VALUE) {
+                progress.note(
+                        "The keyspace has not caught up with a region since a detachment or a restore, so a merge into another cluster or keyspace may be refused. An empty keyspace takes the file.");
             }
         }
     }

@@ -34,7 +34,7 @@ public final class Import {
         REFUSE,
         /**
          * Keep later writes and deletes. It needs an exact export that is younger than the tombstone retention, and a keyspace that is not linearizable.
-         * An export whose region had not caught up can be merged only until the next purge.
+         * An export whose region had not caught up is refused once the keyspace may have purged a delete that it lacks.
          */
         MERGE,
         /** The same with an export of any age, although keys that were deleted and purged since then come back. */
@@ -328,18 +328,18 @@ public final class Import {
                             + retention.toHours()
                             + " hours, so a merge could bring deleted keys back. Import into an empty keyspace, or choose merge-any-age.");
         }
-        if (lacksPurgedDeletes()) {
+        if (Retries.call(progress, this::lacksPurgedDeletes)) {
             throw notAdmitted(LACKS_DELETES);
         }
     }
 
-    /** Only a merge is as old as its export. A purge is announced well before it removes a tombstone, so one check covers a batch. */
-    private boolean lacksPurgedDeletes() throws InterruptedException {
+    /** Only a merge is as old as its export. A purge is announced well before it removes a tombstone, so one check covers a try. */
+    private boolean lacksPurgedDeletes() {
         ReceivedDeletes deletes = received.orElse(ReceivedDeletes.ALL);
         return !deletes.equals(ReceivedDeletes.ALL)
                 && asOfMillis == origin.orElseThrow().startMillis()
                 && keyspace.records() instanceof ImportTarget target
-                && deletes.isBehind(Retries.call(progress, () -> Blocking.await(target.purges())));
+                && deletes.isBehind(Blocking.await(target.purges()));
     }
 
     /** A restore records the history of its backup instead, and an operator who has chosen any age has accepted that deleted keys come back. */
@@ -417,20 +417,19 @@ public final class Import {
                     file
                             + " changed during the import, which may have written some of its keys. Import it again when it is complete.");
         }
-        if (lacksPurgedDeletes()) {
-            throw new IllegalStateException(LACKS_DELETES + " The keys that were merged before the purge stay.");
-        }
         Records target = keyspace.records();
-        Retries.batch(
-                progress,
-                List.copyOf(batch.values()),
-                some -> joins
-                        ? target.join(
-                                some.stream()
-                                        .map(record -> Map.entry(record.key(), record.record()))
-                                        .toList(),
-                                asOfMillis)
-                        : target.overwrite(some));
+        Retries.batch(progress, List.copyOf(batch.values()), some -> {
+            if (lacksPurgedDeletes()) {
+                throw new IllegalStateException(LACKS_DELETES + " The keys that were merged before the purge stay.");
+            }
+            return joins
+                    ? target.join(
+                            some.stream()
+                                    .map(record -> Map.entry(record.key(), record.record()))
+                                    .toList(),
+                            asOfMillis)
+                    : target.overwrite(some);
+        });
         batch.clear();
         continuity.check();
     }

@@ -16,6 +16,6 @@ public interface ImportTarget {
      */
     CompletionStage<Boolean> announceImport(long exportMillis, Optional<ReceivedDeletes> received);
 
-    /** How far the keyspace has been purged. Does not block; any thread. */
+    /** How far the keyspace has been purged. Fails unless half of the members confirm it. Does not block; any thread. */
     CompletionStage<PurgeHistory> purges();
 }

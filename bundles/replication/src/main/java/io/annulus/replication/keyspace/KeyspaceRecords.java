@@ -151,7 +151,8 @@ public final class KeyspaceRecords implements Records, OnDisk, LossHistory, Expo
 
     @Override
     public CompletionStage<PurgeHistory> purges() {
-        return backupSource().purges();
+        return caller.run(Operation.GET, 0, 0, (keyspace, leftMillis, done) -> parts.imports()
+                .purges(keyspace, done));
     }
 
     @Override

@@ -44,6 +44,19 @@ public record ImportHistory(NodeContext node, RingService rings, PurgedTimes pur
                 }));
     }
 
+    /** See {@link io.annulus.spi.backup.ImportTarget#purges}. A node that was cut off may have missed an announcement. */
+    public void purges(KeyspaceState keyspace, Completion<PurgeHistory> done) {
+        purged.confirm(isKnown -> {
+            if (isKnown) {
+                done.onResult(purged.knownHistory(keyspace, 0));
+            } else {
+                done.onFailure(new UnavailableException(
+                        "The merge cannot tell which deletes were purged, because most members do not reply. Start them, and retry.",
+                        Receipt.none(0)));
+            }
+        });
+    }
+
     /**
      * How far the export's ring may have purged, given that linked regions have the same retention. A keyspace with links takes the values of
      * those regions already, and an assumed time would only hold back those that are late.

@@ -3,14 +3,17 @@ package io.annulus.itests.scenario.regions;
 import static io.annulus.itests.scenario.regions.Carts.KEYSPACE;
 import static io.annulus.itests.scenario.regions.Carts.assertHas;
 import static io.annulus.itests.scenario.regions.Carts.carts;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.annulus.api.Keyspace;
 import io.annulus.api.bulk.Cursor;
+import io.annulus.api.bulk.DataIdentity;
 import io.annulus.api.bulk.Records;
 import io.annulus.api.region.LinkStatus;
 import io.annulus.api.region.RegionLink.Direction;
+import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.transfer.Export;
 import io.annulus.api.transfer.FileFormat;
 import io.annulus.api.transfer.Import;
@@ -26,7 +29,9 @@ import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
@@ -47,6 +52,10 @@ class RegionImportsTest {
     private static final Progress INTERRUPTS = (keys, share) -> {
         throw new CancellationException();
     };
+
+    /** Frozen with format 10: an export without records, which has the deletes up to 1,000 ms and began in the year 2100. */
+    private static final byte[] STORED_EXPORT = Base64.getDecoder()
+            .decode("YW5udWx1cy1leHBvcnQKAQAAAA8BAAADuyzD2ABjYXVzYWyUZF2xAwAAABSFpnCwAAAAAAAAA+h//////////83n88E=");
 
     private final SimulatedRegions rings = new SimulatedRegions();
     private final SimulatedRegion east = rings.region("east", setup());
@@ -220,6 +229,7 @@ class RegionImportsTest {
         merge(west);
 
         assertEquals(Set.of("milk"), west.get("kept"));
+        assertHas(notes.toString(), "a merge into another cluster or keyspace may be refused");
     }
 
     @Test
@@ -244,6 +254,42 @@ class RegionImportsTest {
         assertEquals(Set.of(), west.get("gone"));
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aMergeOnANodeThatIsCutOffDuringThePurgeIsRefused(boolean resumesBeforePurge) throws Exception {
+        west.addSpares(1);
+        deleteBehindACut(Direction.BOTH);
+        export(west);
+        Keyspace keyspace = driven(Keyspace.class, west.keyspace(2));
+        assertThrows(
+                CancellationException.class,
+                () -> Import.run(keyspace, file(), FileFormat.EXACT, Import.Existing.MERGE, INTERRUPTS));
+        Cancellable isolation = west.isolate(2);
+        if (!resumesBeforePurge) {
+            healAndPurge();
+        }
+        Progress reconnects = new Progress() {
+            @Override
+            public void at(long keys, double share) {}
+
+            @Override
+            public void pause(Duration time) {
+                healAndPurge();
+                isolation.cancel();
+                rings.seconds(1);
+            }
+        };
+
+        assertHas(
+                assertThrows(
+                                IllegalStateException.class,
+                                () -> Import.resume(keyspace, file(), FileFormat.EXACT, reconnects))
+                        .getMessage(),
+                "had not caught up");
+
+        assertEquals(Set.of(), west.get("gone"));
+    }
+
     @Test
     void aMergeIsAlsoRefusedWhereAnotherSenderWasDetached() throws Exception {
         SimulatedRegion north = rings.region("north", setup());
@@ -255,19 +301,35 @@ class RegionImportsTest {
         assertHas(assertThrows(IllegalStateException.class, () -> merge(east)).getMessage(), "had not caught up");
     }
 
-    /** Frozen with format 10: an export without records, which has the deletes up to 1,000 ms and began in the year 2100. */
     @Test
     void theTimeInAStoredExportIsRead() throws Exception {
-        Files.write(
-                file(),
-                Base64.getDecoder()
-                        .decode(
-                                "YW5udWx1cy1leHBvcnQKAQAAAA8BAAADuyzD2ABjYXVzYWyUZF2xAwAAABSFpnCwAAAAAAAAA+h//////////83n88E="));
+        Files.write(file(), STORED_EXPORT);
         share(Direction.BOTH);
         east.put("kept", "milk");
         east.purge("gone");
 
         assertHas(assertThrows(IllegalStateException.class, () -> merge(west)).getMessage(), "had not caught up");
+    }
+
+    /** Frozen with format 10, apart from the identity of the cluster: the checkpoint of that export before its first page. */
+    @Test
+    void theTimeInAStoredCheckpointIsRead() throws Exception {
+        DataIdentity cluster = west.await(west.keyspace(1).records().identity());
+        String values = String.join(
+                "\n",
+                cluster.generation() + " " + cluster.members().get(0),
+                "39\n-2052689744\n4102444800000\n0\nAQAAAAAAAAAAAAAAAAAAAAAA__________85d6TU\n\n1000\n9223372036854775807");
+        Files.write(directory.resolve("export.partial"), Arrays.copyOf(STORED_EXPORT, 39));
+        Files.write(
+                directory.resolve("export.progress"),
+                List.of(
+                        "export of carts causal as io.annulus.api.transfer.ExactFormat",
+                        values,
+                        Integer.toHexString(values.hashCode())));
+
+        Export.resume(driven(Keyspace.class, west.keyspace(1)), file(), FileFormat.EXACT, Progress.NONE);
+
+        assertArrayEquals(STORED_EXPORT, Files.readAllBytes(file()));
     }
 
     @Test
@@ -359,7 +421,9 @@ class RegionImportsTest {
                 type.getClassLoader(), real.getClass().getInterfaces(), (self, method, arguments) -> {
                     Object result = method.invoke(real, arguments);
                     if (result instanceof CompletionStage<?> stage) {
-                        return CompletableFuture.completedFuture(rings.await(stage));
+                        CompletableFuture<?> future = stage.toCompletableFuture();
+                        rings.await(future.exceptionally(failure -> null));
+                        return future;
                     }
                     return result instanceof Records records ? driven(Records.class, records) : result;
                 }));
