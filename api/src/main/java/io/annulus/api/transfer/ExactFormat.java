@@ -25,7 +25,7 @@ import java.util.zip.CheckedInputStream;
  *   1  first: u8 format 1, i64 start of the export, the mode in ASCII
  *   2  a record: u16 length of the key, the key, the record
  *   3  last: the CRC-32 of all bytes before this frame; nothing in the files of earlier releases. After it, optionally,
- *      the two i64 of {@link ReceivedDeletes}
+ *      the three i64 of {@link ReceivedDeletes}
  * </pre>
  */
 final class ExactFormat implements FileFormat {
@@ -84,10 +84,11 @@ final class ExactFormat implements FileFormat {
     static void end(OutputStream out, int checksum, ReceivedDeletes received) throws IOException {
         seal(
                 out,
-                frame(END, Integer.BYTES + 2 * Long.BYTES)
+                frame(END, Integer.BYTES + 3 * Long.BYTES)
                         .putInt(checksum)
                         .putLong(received.linkedMillis())
-                        .putLong(received.separatedMillis()));
+                        .putLong(received.separatedMillis())
+                        .putLong(received.sourceId()));
     }
 
     /** Up to when a file has the deletes of other regions. Call it after the last record. */
@@ -152,8 +153,8 @@ final class ExactFormat implements FileFormat {
                 if (frame.remaining() >= Integer.BYTES && frame.getInt() != checksum) {
                     throw damaged("has lost or gained records before its end");
                 }
-                if (frame.remaining() >= 2 * Long.BYTES) {
-                    received = Optional.of(new ReceivedDeletes(frame.getLong(), frame.getLong()));
+                if (frame.remaining() >= 3 * Long.BYTES) {
+                    received = Optional.of(new ReceivedDeletes(frame.getLong(), frame.getLong(), frame.getLong()));
                 }
                 if (in.read() >= 0) {
                     throw damaged("has more bytes after its end");

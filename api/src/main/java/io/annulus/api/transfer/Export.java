@@ -144,7 +144,7 @@ public final class Export {
             partial.lock();
             Optional<List<String>> withoutDeletes = work.checkpoint.load(7);
             List<String> saved =
-                    work.checkpoint.load(9).or(() -> withoutDeletes).orElseThrow(none);
+                    work.checkpoint.load(10).or(() -> withoutDeletes).orElseThrow(none);
             return work.writeOrExplain(partial, work.restore(partial, saved));
         }
     }
@@ -257,7 +257,8 @@ public final class Export {
         partial.sync();
         List<Object> values = new ArrayList<>(
                 List.of(continuity.text(), partial.size(), partial.checksum(), startMillis, keys, next, sample.text()));
-        received.ifPresent(deletes -> values.addAll(List.of(deletes.linkedMillis(), deletes.separatedMillis())));
+        received.ifPresent(deletes ->
+                values.addAll(List.of(deletes.linkedMillis(), deletes.separatedMillis(), deletes.sourceId())));
         checkpoint.save(values.toArray());
     }
 
@@ -272,7 +273,8 @@ public final class Export {
         Cursor next = Cursor.parse(saved.get(5));
         sample.restore(saved.get(6));
         if (saved.size() > 7) {
-            received = Optional.of(new ReceivedDeletes(Long.parseLong(saved.get(7)), Long.parseLong(saved.get(8))));
+            received = Optional.of(new ReceivedDeletes(
+                    Long.parseLong(saved.get(7)), Long.parseLong(saved.get(8)), Long.parseLong(saved.get(9))));
         }
         if (!sample.survivesIn(keyspace, next, progress)) {
             throw new IllegalStateException(

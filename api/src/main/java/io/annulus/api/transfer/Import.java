@@ -328,18 +328,18 @@ public final class Import {
                             + retention.toHours()
                             + " hours, so a merge could bring deleted keys back. Import into an empty keyspace, or choose merge-any-age.");
         }
-        if (Retries.call(progress, this::lacksPurgedDeletes)) {
+        if (Retries.call(progress, () -> lacksPurgedDeletes(false))) {
             throw notAdmitted(LACKS_DELETES);
         }
     }
 
     /** Only a merge is as old as its export. A purge is announced well before it removes a tombstone, so one check covers a try. */
-    private boolean lacksPurgedDeletes() {
+    private boolean lacksPurgedDeletes(boolean isAnnounced) {
         ReceivedDeletes deletes = received.orElse(ReceivedDeletes.ALL);
-        return !deletes.equals(ReceivedDeletes.ALL)
+        return deletes.earliestMillis() != Long.MAX_VALUE
                 && asOfMillis == origin.orElseThrow().startMillis()
                 && keyspace.records() instanceof ImportTarget target
-                && deletes.isBehind(Blocking.await(target.purges()));
+                && Blocking.await(target.hasPurgedBeyond(deletes, isAnnounced));
     }
 
     /** A restore records the history of its backup instead, and an operator who has chosen any age has accepted that deleted keys come back. */
@@ -419,7 +419,7 @@ public final class Import {
         }
         Records target = keyspace.records();
         Retries.batch(progress, List.copyOf(batch.values()), some -> {
-            if (lacksPurgedDeletes()) {
+            if (lacksPurgedDeletes(true)) {
                 throw new IllegalStateException(LACKS_DELETES + " The keys that were merged before the purge stay.");
             }
             return joins

@@ -16,6 +16,10 @@ public interface ImportTarget {
      */
     CompletionStage<Boolean> announceImport(long exportMillis, Optional<ReceivedDeletes> received);
 
-    /** How far the keyspace has been purged. Fails unless half of the members confirm it. Does not block; any thread. */
-    CompletionStage<PurgeHistory> purges();
+    /**
+     * Whether the keyspace may have purged a delete that an export lacks. Fails on a node that may have missed a purge. Does not block; any thread.
+     *
+     * @param isAnnounced whether {@link #announceImport} has been called for that export
+     */
+    CompletionStage<Boolean> hasPurgedBeyond(ReceivedDeletes received, boolean isAnnounced);
 }

@@ -39,7 +39,6 @@ import io.annulus.api.type.Field;
 import io.annulus.api.type.Reading;
 import io.annulus.spi.backup.ExportSource;
 import io.annulus.spi.backup.ImportTarget;
-import io.annulus.spi.backup.PurgeHistory;
 import io.annulus.spi.backup.ReceivedDeletes;
 import io.annulus.spi.health.MapObserver;
 import io.annulus.testkit.Operation.Request;
@@ -291,8 +290,8 @@ final class DrivenKeyspace implements Keyspace, MapObserver.Source {
         }
 
         @Override
-        public CompletionStage<PurgeHistory> purges() {
-            return asking(real -> ((ImportTarget) real.records()).purges());
+        public CompletionStage<Boolean> hasPurgedBeyond(ReceivedDeletes received, boolean isAnnounced) {
+            return asking(real -> ((ImportTarget) real.records()).hasPurgedBeyond(received, isAnnounced));
         }
 
         @Override

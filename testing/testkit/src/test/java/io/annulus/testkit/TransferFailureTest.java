@@ -186,7 +186,7 @@ class TransferFailureTest {
         fill(2, "monday");
         export(Progress.NONE);
         byte[] whole = Files.readAllBytes(file);
-        int lastFrameBytes = 29;
+        int lastFrameBytes = 37;
 
         for (int kept = 0; kept < whole.length - lastFrameBytes; kept++) {
             Files.write(

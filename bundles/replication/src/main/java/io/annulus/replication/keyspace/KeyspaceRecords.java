@@ -29,7 +29,6 @@ import io.annulus.replication.write.Writes;
 import io.annulus.spi.backup.BackupSource;
 import io.annulus.spi.backup.ExportSource;
 import io.annulus.spi.backup.ImportTarget;
-import io.annulus.spi.backup.PurgeHistory;
 import io.annulus.spi.backup.ReceivedDeletes;
 import io.annulus.spi.consensus.AcceptedLosses;
 import io.annulus.spi.consensus.LeaseBreaks;
@@ -150,9 +149,9 @@ public final class KeyspaceRecords implements Records, OnDisk, LossHistory, Expo
     }
 
     @Override
-    public CompletionStage<PurgeHistory> purges() {
+    public CompletionStage<Boolean> hasPurgedBeyond(ReceivedDeletes received, boolean isAnnounced) {
         return caller.run(Operation.GET, 0, 0, (keyspace, leftMillis, done) -> parts.imports()
-                .purges(keyspace, done));
+                .hasPurgedBeyond(keyspace, received, isAnnounced, done));
     }
 
     @Override

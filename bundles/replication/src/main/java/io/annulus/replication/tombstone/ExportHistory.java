@@ -9,8 +9,11 @@ import io.annulus.spi.backup.ReceivedDeletes;
 import io.annulus.spi.region.Links;
 import io.annulus.spi.region.Separations;
 import io.annulus.spi.ring.AgreedValues;
+import io.annulus.spi.ring.Generation;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
@@ -25,6 +28,14 @@ public record ExportHistory(NodeContext node, PurgedTimes purged) {
     static boolean hasSenders(AgreedValues agreed, String keyspace) {
         return !new Links(agreed).senders(keyspace).isEmpty()
                 || !Separations.regions(agreed, keyspace).isEmpty();
+    }
+
+    /** A detached region has no name. It is known by the keyspace's generation and by the regions from which it receives or is separated. */
+    static long sourceId(AgreedValues agreed, String keyspace) {
+        SortedSet<String> regions = new TreeSet<>(new Links(agreed).senders(keyspace));
+        regions.addAll(Separations.regions(agreed, keyspace));
+        Generation generation = Generation.of(agreed, keyspace);
+        return generation.id(generation.wireName(keyspace) + " " + String.join(",", regions));
     }
 
     /** Any thread. */
@@ -42,9 +53,11 @@ public record ExportHistory(NodeContext node, PurgedTimes purged) {
         node.ring().place(keyspace, Cursor.start().first());
         AgreedValues agreed = node.ring().agreed();
         long separatedMillis = Separations.earliestMillis(agreed, keyspace.name());
+        long sourceId = sourceId(agreed, keyspace.name());
         if (hasSenders(agreed, keyspace.name()) || separatedMillis == Long.MAX_VALUE) {
             awaitSenders(
-                    keyspace, millis -> receiver.accept(Optional.of(new ReceivedDeletes(millis, separatedMillis))));
+                    keyspace,
+                    millis -> receiver.accept(Optional.of(new ReceivedDeletes(millis, separatedMillis, sourceId))));
         } else {
             // Restored data may never have been linked, so its time must not lead to a refusal.
             receiver.accept(Optional.empty());

@@ -44,17 +44,33 @@ public record ImportHistory(NodeContext node, RingService rings, PurgedTimes pur
                 }));
     }
 
-    /** See {@link io.annulus.spi.backup.ImportTarget#purges}. A node that was cut off may have missed an announcement. */
-    public void purges(KeyspaceState keyspace, Completion<PurgeHistory> done) {
+    /** See {@link io.annulus.spi.backup.ImportTarget#hasPurgedBeyond}. A node that was cut off may have missed a purge, or the end of a separation. */
+    public void hasPurgedBeyond(
+            KeyspaceState keyspace, ReceivedDeletes received, boolean isAnnounced, Completion<Boolean> done) {
         purged.confirm(isKnown -> {
-            if (isKnown) {
-                done.onResult(purged.knownHistory(keyspace, 0));
+            if (isKnown && !node.isCutOff()) {
+                done.onResult(isPurgedBeyond(keyspace, received, isAnnounced));
             } else {
                 done.onFailure(new UnavailableException(
-                        "The merge cannot tell which deletes were purged, because most members do not reply. Start them, and retry.",
+                        "The merge cannot tell which deletes were purged, because this node does not reach most members."
+                                + " The keys that it has merged so far stay. Start or reconnect the members, and retry.",
                         Receipt.none(0)));
             }
         });
+    }
+
+    /**
+     * The exported keyspace itself has not received the missing deletes for as long as it is separated. Any other may have them, also by way of
+     * an import or a restore. That leaves only an assumed time, which the announcement of this import raises too.
+     */
+    private boolean isPurgedBeyond(KeyspaceState keyspace, ReceivedDeletes received, boolean isAnnounced) {
+        AgreedValues agreed = node.ring().agreed();
+        long announcedMillis = purged.announcedMillis(keyspace);
+        if (received.sourceId() != ExportHistory.sourceId(agreed, keyspace.name())) {
+            return received.earliestMillis() < (isAnnounced ? announcedMillis : purged.millis(keyspace));
+        }
+        long sharedMillis = Math.min(announcedMillis, Separations.earliestMillis(agreed, keyspace.name()));
+        return received.linkedMillis() < announcedMillis || received.separatedMillis() < sharedMillis;
     }
 
     /**

@@ -126,18 +126,13 @@ public final class PurgedTimes implements PastPurges.Times {
     /** What a backup must carry. If half of the members do not reply, it assumes that everything old enough was purged. */
     public void history(KeyspaceState keyspace, Consumer<PurgeHistory> receiver) {
         confirm(isKnown -> {
+            long announced = announcedMillis(keyspace);
             long unknown = isKnown ? 0 : PurgedTime.assumed(node.time().estimateMillis(), retention.keepMillis());
-            receiver.accept(knownHistory(keyspace, unknown));
+            receiver.accept(new PurgeHistory(
+                    Math.min(announced, Separations.earliestMillis(node.ring().agreed(), keyspace.name())),
+                    announced,
+                    Math.max(unknown, millis(keyspace))));
         });
-    }
-
-    /** The history as far as this node knows, and with at least this assumed time. */
-    PurgeHistory knownHistory(KeyspaceState keyspace, long leastAssumedMillis) {
-        long announced = announcedMillis(keyspace);
-        return new PurgeHistory(
-                Math.min(announced, Separations.earliestMillis(node.ring().agreed(), keyspace.name())),
-                announced,
-                Math.max(leastAssumedMillis, millis(keyspace)));
     }
 
     private PurgeHistory restored(KeyspaceState keyspace) {

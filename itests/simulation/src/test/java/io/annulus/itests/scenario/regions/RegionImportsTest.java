@@ -3,6 +3,7 @@ package io.annulus.itests.scenario.regions;
 import static io.annulus.itests.scenario.regions.Carts.KEYSPACE;
 import static io.annulus.itests.scenario.regions.Carts.assertHas;
 import static io.annulus.itests.scenario.regions.Carts.carts;
+import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -11,6 +12,7 @@ import io.annulus.api.Keyspace;
 import io.annulus.api.bulk.Cursor;
 import io.annulus.api.bulk.DataIdentity;
 import io.annulus.api.bulk.Records;
+import io.annulus.api.message.Verb;
 import io.annulus.api.region.LinkStatus;
 import io.annulus.api.region.RegionLink.Direction;
 import io.annulus.api.runtime.Cancellable;
@@ -29,6 +31,7 @@ import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -41,6 +44,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -53,9 +57,10 @@ class RegionImportsTest {
         throw new CancellationException();
     };
 
-    /** Frozen with format 10: an export without records, which has the deletes up to 1,000 ms and began in the year 2100. */
+    /** Frozen with format 10: an export without records, of a region that has east's deletes up to 1,000 ms. It began in the year 2100. */
     private static final byte[] STORED_EXPORT = Base64.getDecoder()
-            .decode("YW5udWx1cy1leHBvcnQKAQAAAA8BAAADuyzD2ABjYXVzYWyUZF2xAwAAABSFpnCwAAAAAAAAA+h//////////83n88E=");
+            .decode(
+                    "YW5udWx1cy1leHBvcnQKAQAAAA8BAAADuyzD2ABjYXVzYWyUZF2xAwAAAByFpnCwf/////////8AAAAAAAAD6NC+itvq68QRXvBHjQ==");
 
     private final SimulatedRegions rings = new SimulatedRegions();
     private final SimulatedRegion east = rings.region("east", setup());
@@ -92,8 +97,8 @@ class RegionImportsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void aNewClusterAssumesPurgesBeforeItsExport(boolean hasImported) throws Exception {
+    @CsvSource({"BOTH, false", "SEND, false", "SEND, true"})
+    void aNewClusterAssumesPurgesBeforeItsExport(Direction direction, boolean hasImported) throws Exception {
         SimulatedRegion successor = rings.region("successor", setup());
         if (hasImported) {
             east.put("early", "salt");
@@ -101,9 +106,7 @@ class RegionImportsTest {
             merge(successor);
             Files.delete(file());
         }
-        share(Direction.BOTH);
-        east.detach(west);
-        west.detach(east);
+        shareAndDetach(direction);
         east.put("kept", "milk");
         east.purge("gone");
         export(east);
@@ -180,9 +183,7 @@ class RegionImportsTest {
         SimulatedRegion target = intoEast ? east : west;
         target.put("kept", "milk");
 
-        assertHas(assertThrows(IllegalStateException.class, () -> merge(target)).getMessage(), "had not caught up");
-
-        assertEquals(Set.of(), target.get("gone"));
+        assertRefused(target, () -> merge(target));
     }
 
     /** Backups and earlier releases write such files too. */
@@ -233,25 +234,80 @@ class RegionImportsTest {
     }
 
     @Test
+    void theExportOfADetachedRegionIsNotMergedIntoItsFormerSender() throws Exception {
+        shareAndDetach(Direction.BOTH);
+        east.put("kept", "milk");
+        east.purge("gone");
+        export(west);
+
+        assertRefused(east, () -> merge(east));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aMergeIsRefusedByAClusterThatWasFilledAfterThePurge(boolean isDetached) throws Exception {
+        SimulatedRegion successor = rings.region("successor", setup());
+        east.put("kept", "milk");
+        if (isDetached) {
+            shareAndDetach(Direction.SEND);
+            east.purge("gone");
+            export(west);
+        } else {
+            exportWithoutADelete(Direction.BOTH);
+        }
+        Path lagging = Files.move(file(), directory.resolve("lagging"));
+        export(east);
+        merge(successor);
+        Files.move(lagging, file(), StandardCopyOption.REPLACE_EXISTING);
+
+        assertRefused(successor, () -> merge(successor));
+    }
+
+    @Test
+    void aMergeIsNotStoppedByThePurgesThatItAssumesItself() throws Exception {
+        SimulatedRegion successor = rings.region("successor", setup());
+        successor.put("own", "salt");
+        west.put("kept", "milk");
+        deleteBehindACut(Direction.BOTH);
+        export(west);
+
+        merge(successor);
+
+        assertEquals(Set.of("milk"), successor.get("kept"));
+    }
+
+    @Test
+    void aMergeIsRefusedOnANodeThatHasMissedTheEndOfADetachment() throws Exception {
+        west.addSpares(1);
+        shareAndDetach(Direction.BOTH);
+        east.delete("gone");
+        rings.seconds(25);
+        export(west);
+        Keyspace keyspace = interruptedMerge(2);
+        Cancellable isolation = west.isolate(2);
+        rings.link(east, west);
+        healAndPurge();
+        rings.drop(Verb.RING_REPLY);
+        isolation.cancel();
+        rings.seconds(2);
+        Progress fetchesRing = pausing(() -> {
+            rings.deliverAll();
+            rings.seconds(1);
+        });
+
+        assertRefused(west, () -> Import.resume(keyspace, file(), FileFormat.EXACT, fetchesRing));
+    }
+
+    @Test
     void aMergeIsAllowedUntilThePurgeAndCannotBeResumedAfterIt() throws Exception {
         deleteBehindACut(Direction.BOTH);
         west.put("kept", "milk");
         export(west);
         assertHas(notes.toString(), "a later merge may be refused");
-        Keyspace keyspace = driven(Keyspace.class, west.keyspace(1));
-        assertThrows(
-                CancellationException.class,
-                () -> Import.run(keyspace, file(), FileFormat.EXACT, Import.Existing.MERGE, INTERRUPTS));
+        Keyspace keyspace = interruptedMerge(1);
         healAndPurge();
 
-        assertHas(
-                assertThrows(
-                                IllegalStateException.class,
-                                () -> Import.resume(keyspace, file(), FileFormat.EXACT, Progress.NONE))
-                        .getMessage(),
-                "had not caught up");
-
-        assertEquals(Set.of(), west.get("gone"));
+        assertRefused(west, () -> Import.resume(keyspace, file(), FileFormat.EXACT, Progress.NONE));
     }
 
     @ParameterizedTest
@@ -260,34 +316,18 @@ class RegionImportsTest {
         west.addSpares(1);
         deleteBehindACut(Direction.BOTH);
         export(west);
-        Keyspace keyspace = driven(Keyspace.class, west.keyspace(2));
-        assertThrows(
-                CancellationException.class,
-                () -> Import.run(keyspace, file(), FileFormat.EXACT, Import.Existing.MERGE, INTERRUPTS));
+        Keyspace keyspace = interruptedMerge(2);
         Cancellable isolation = west.isolate(2);
         if (!resumesBeforePurge) {
             healAndPurge();
         }
-        Progress reconnects = new Progress() {
-            @Override
-            public void at(long keys, double share) {}
+        Progress reconnects = pausing(() -> {
+            healAndPurge();
+            isolation.cancel();
+            rings.seconds(1);
+        });
 
-            @Override
-            public void pause(Duration time) {
-                healAndPurge();
-                isolation.cancel();
-                rings.seconds(1);
-            }
-        };
-
-        assertHas(
-                assertThrows(
-                                IllegalStateException.class,
-                                () -> Import.resume(keyspace, file(), FileFormat.EXACT, reconnects))
-                        .getMessage(),
-                "had not caught up");
-
-        assertEquals(Set.of(), west.get("gone"));
+        assertRefused(west, () -> Import.resume(keyspace, file(), FileFormat.EXACT, reconnects));
     }
 
     @Test
@@ -298,7 +338,21 @@ class RegionImportsTest {
         exportWithoutADelete(Direction.SEND);
         east.put("kept", "milk");
 
-        assertHas(assertThrows(IllegalStateException.class, () -> merge(east)).getMessage(), "had not caught up");
+        assertRefused(east, () -> merge(east));
+    }
+
+    @Test
+    void aDetachedRegionRecognizesItsStoredExport() throws Exception {
+        Files.write(file(), STORED_EXPORT);
+        shareAndDetach(Direction.BOTH);
+        west.put("kept", "milk");
+        west.purge("gone");
+        east.put("kept", "milk");
+        east.purge("gone");
+
+        merge(west);
+
+        assertRefused(east, () -> merge(east));
     }
 
     @Test
@@ -308,7 +362,7 @@ class RegionImportsTest {
         east.put("kept", "milk");
         east.purge("gone");
 
-        assertHas(assertThrows(IllegalStateException.class, () -> merge(west)).getMessage(), "had not caught up");
+        assertRefused(west, () -> merge(west));
     }
 
     /** Frozen with format 10, apart from the identity of the cluster: the checkpoint of that export before its first page. */
@@ -318,7 +372,7 @@ class RegionImportsTest {
         String values = String.join(
                 "\n",
                 cluster.generation() + " " + cluster.members().get(0),
-                "39\n-2052689744\n4102444800000\n0\nAQAAAAAAAAAAAAAAAAAAAAAA__________85d6TU\n\n1000\n9223372036854775807");
+                "39\n-2052689744\n4102444800000\n0\nAQAAAAAAAAAAAAAAAAAAAAAA__________85d6TU\n\n9223372036854775807\n1000\n-3405131591101725679");
         Files.write(directory.resolve("export.partial"), Arrays.copyOf(STORED_EXPORT, 39));
         Files.write(
                 directory.resolve("export.progress"),
@@ -342,7 +396,7 @@ class RegionImportsTest {
 
         Export.resume(keyspace, file(), FileFormat.EXACT, Progress.NONE);
 
-        assertHas(assertThrows(IllegalStateException.class, () -> merge(west)).getMessage(), "had not caught up");
+        assertRefused(west, () -> merge(west));
     }
 
     /** An export that has waited for a cut link must still be young enough for a merge after a purge. */
@@ -372,6 +426,38 @@ class RegionImportsTest {
         rings.link(east, west, direction);
         east.put("gone", "tea");
         west.catchUp(east);
+    }
+
+    private void shareAndDetach(Direction direction) {
+        share(direction);
+        east.detach(west);
+        west.detach(east);
+    }
+
+    private Keyspace interruptedMerge(int nodeOfWest) {
+        Keyspace keyspace = driven(Keyspace.class, west.keyspace(nodeOfWest));
+        assertThrows(
+                CancellationException.class,
+                () -> Import.run(keyspace, file(), FileFormat.EXACT, Import.Existing.MERGE, INTERRUPTS));
+        return keyspace;
+    }
+
+    private static Progress pausing(Runnable pause) {
+        return new Progress() {
+            @Override
+            public void at(long keys, double share) {}
+
+            @Override
+            public void pause(Duration time) {
+                pause.run();
+            }
+        };
+    }
+
+    private static void assertRefused(SimulatedRegion target, Executable merge) {
+        assertAll(
+                () -> assertHas(assertThrows(IllegalStateException.class, merge).getMessage(), "had not caught up"),
+                () -> assertEquals(Set.of(), target.get("gone")));
     }
 
     private void restoreWest(Direction direction, boolean linksFirst) throws IOException, InterruptedException {
