@@ -121,7 +121,7 @@ public final class Export {
                         "The file may lack writes and deletes of another region, so a later merge may be refused. To avoid that, run kv:regions --catch-up REGION, and export again.");
             } else if (deletes.separatedMillis() != Long.MAX_VALUE) {
                 progress.note(
-                        "The keyspace has not caught up with a region since a detachment or a restore, so a merge into another cluster or keyspace may be refused. An empty keyspace takes the file.");
+                        "The keyspace has not caught up with a region since a detachment or a restore, so a merge may be refused in another keyspace, or here after a change of the links. An empty keyspace takes the file.");
             }
         }
     }

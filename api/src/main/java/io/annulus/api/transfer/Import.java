@@ -329,7 +329,7 @@ public final class Import {
                             + " hours, so a merge could bring deleted keys back. Import into an empty keyspace, or choose merge-any-age.");
         }
         if (Retries.call(progress, () -> lacksPurgedDeletes(false))) {
-            throw notAdmitted(LACKS_DELETES);
+            throw notAdmitted(LACKS_DELETES + " To continue an interrupted import of this file, use --resume.");
         }
     }
 

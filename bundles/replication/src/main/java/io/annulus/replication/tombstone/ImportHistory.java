@@ -52,25 +52,23 @@ public record ImportHistory(NodeContext node, RingService rings, PurgedTimes pur
                 done.onResult(isPurgedBeyond(keyspace, received, isAnnounced));
             } else {
                 done.onFailure(new UnavailableException(
-                        "The merge cannot tell which deletes were purged, because this node does not reach most members."
-                                + " The keys that it has merged so far stay. Start or reconnect the members, and retry.",
+                        "The merge cannot tell which deletes were purged, because this node is not in touch with most members."
+                                + " The keys that it has merged so far stay. Start or reconnect the members, and use --resume.",
                         Receipt.none(0)));
             }
         });
     }
 
     /**
-     * The exported keyspace itself has not received the missing deletes for as long as it is separated. Any other may have them, also by way of
-     * an import or a restore. That leaves only an assumed time, which the announcement of this import raises too.
+     * Purges from before an import or a restore leave only an assumed time, which the announcement of this import raises too. The exported
+     * keyspace itself has not received the missing deletes for as long as it is separated.
      */
     private boolean isPurgedBeyond(KeyspaceState keyspace, ReceivedDeletes received, boolean isAnnounced) {
         AgreedValues agreed = node.ring().agreed();
-        long announcedMillis = purged.announcedMillis(keyspace);
-        if (received.sourceId() != ExportHistory.sourceId(agreed, keyspace.name())) {
-            return received.earliestMillis() < (isAnnounced ? announcedMillis : purged.millis(keyspace));
-        }
-        long sharedMillis = Math.min(announcedMillis, Separations.earliestMillis(agreed, keyspace.name()));
-        return received.linkedMillis() < announcedMillis || received.separatedMillis() < sharedMillis;
+        long purgedMillis = isAnnounced ? purged.announcedMillis(keyspace) : purged.millis(keyspace);
+        boolean isStillSeparated = received.sourceId() == ExportHistory.sourceId(agreed, keyspace.name())
+                && Separations.earliestMillis(agreed, keyspace.name()) <= received.separatedMillis();
+        return (isStillSeparated ? received.linkedMillis() : received.earliestMillis()) < purgedMillis;
     }
 
     /**
