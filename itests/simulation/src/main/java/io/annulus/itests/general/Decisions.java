@@ -80,7 +80,7 @@ final class Decisions {
         List<KeyspaceRange> ranges = new ArrayList<>(known);
         Predicate<Key> keys = key -> key.space() == Space.DECIDED
                 && ranges.stream().anyMatch(rangeOf(key)::overlaps)
-                && stage.upsets.since(0, region, key).anyMatch(Excuse.LOST_NODE::equals);
+                && stage.upsets.hasMet(region, Excuse.LOST_NODE, key);
         region.change(Excuse.ACCEPTED_LOSS, keys, () -> {
             ask(node, "accepts the loss", command)
                     .ifPresent(report -> report.ranges().values().forEach(ranges::addAll));

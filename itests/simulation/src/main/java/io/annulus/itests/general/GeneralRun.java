@@ -38,7 +38,7 @@ public final class GeneralRun {
         Stage stage = new Stage(plan, seams.under(backupNodes), log);
         try (ScheduledBackups backups = new ScheduledBackups(stage, backupNodes)) {
             new GeneralRun(stage).run(backups);
-        } catch (IOException | RuntimeException e) {
+        } catch (IOException | RuntimeException | AssertionError | StackOverflowError e) {
             Throwable cause = e.getCause() == null ? e : e.getCause();
             stage.violation(
                     "errors",

@@ -51,6 +51,13 @@ final class Upsets {
         return upsets.stream().anyMatch(upset -> upset.region() == region && upset.cause() == cause);
     }
 
+    /** Tests only the keys of that cause, so the keys of another cause may be defined by it. */
+    boolean hasMet(Region region, Excuse cause, Key key) {
+        return upsets.stream()
+                .filter(upset -> upset.region() == region && upset.cause() == cause)
+                .anyMatch(upset -> upset.keys().test(key));
+    }
+
     boolean isQuietSince(long tick) {
         return upsets.isEmpty() || upsets.get(upsets.size() - 1).tick() < tick;
     }
