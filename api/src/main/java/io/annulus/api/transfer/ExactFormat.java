@@ -2,6 +2,7 @@ package io.annulus.api.transfer;
 
 import io.annulus.api.bulk.Records;
 import io.annulus.api.bulk.StoredRecord;
+import io.annulus.spi.backup.ExportEnd;
 import io.annulus.spi.backup.ReceivedDeletes;
 import java.io.IOException;
 import java.io.InputStream;
@@ -28,7 +29,7 @@ import java.util.zip.CheckedInputStream;
  *      the three i64 of {@link ReceivedDeletes}
  * </pre>
  */
-final class ExactFormat implements FileFormat {
+final class ExactFormat implements FileFormat, ExportEnd {
     private static final byte[] MAGIC = "annulus-export\n".getBytes(StandardCharsets.US_ASCII);
     private static final byte FORMAT = 1;
     private static final byte ORIGIN = 1;
@@ -78,17 +79,15 @@ final class ExactFormat implements FileFormat {
 
     @Override
     public void end(OutputStream out, int checksum) throws IOException {
-        seal(out, frame(END, Integer.BYTES).putInt(checksum));
+        end(out, checksum, Optional.empty());
     }
 
-    static void end(OutputStream out, int checksum, ReceivedDeletes received) throws IOException {
-        seal(
-                out,
-                frame(END, Integer.BYTES + 3 * Long.BYTES)
-                        .putInt(checksum)
-                        .putLong(received.linkedMillis())
-                        .putLong(received.separatedMillis())
-                        .putLong(received.sourceId()));
+    @Override
+    public void end(OutputStream out, int checksum, Optional<ReceivedDeletes> received) throws IOException {
+        List<Long> values = received.map(ReceivedDeletes::values).orElse(List.of());
+        ByteBuffer last = frame(END, Integer.BYTES + values.size() * Long.BYTES).putInt(checksum);
+        values.forEach(last::putLong);
+        seal(out, last);
     }
 
     /** Up to when a file has the deletes of other regions. Call it after the last record. */

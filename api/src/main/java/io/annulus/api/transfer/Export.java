@@ -6,7 +6,7 @@ import io.annulus.api.bulk.Chunk;
 import io.annulus.api.bulk.Cursor;
 import io.annulus.api.bulk.StoredRecord;
 import io.annulus.api.cluster.NodeId;
-import io.annulus.spi.backup.ExportSource;
+import io.annulus.spi.backup.ExportEnd;
 import io.annulus.spi.backup.ReceivedDeletes;
 import io.annulus.spi.health.Blocking;
 import java.io.IOException;
@@ -105,16 +105,10 @@ public final class Export {
         }
     }
 
-    /** The values of other formats, and of a linearizable keyspace, are imported as new writes. */
+    /** The values of other formats are imported as new writes. */
     private void awaitDeletes() throws InterruptedException {
-        if (format instanceof ExactFormat
-                && !keyspace.settings().linearizable()
-                && keyspace.records() instanceof ExportSource source) {
-            received = Retries.call(
-                    progress,
-                    () -> source.mayLackDeletes()
-                            ? Blocking.await(source.awaitDeletes())
-                            : Optional.of(ReceivedDeletes.ALL));
+        if (format instanceof ExportEnd) {
+            received = Retries.deletes(progress, keyspace);
             ReceivedDeletes deletes = received.orElse(ReceivedDeletes.ALL);
             if (deletes.linkedMillis() != Long.MAX_VALUE) {
                 progress.note(
@@ -175,10 +169,11 @@ public final class Export {
     }
 
     /** @param whole that of all slices, which must be of one generation */
-    long slice(Cursor slice, Path file, Continuity whole, long wholeStartMillis)
+    long slice(Cursor slice, Path file, Continuity whole, long wholeStartMillis, Optional<ReceivedDeletes> deletes)
             throws IOException, InterruptedException {
         continuity.checkSameGeneration(whole);
         startMillis = wholeStartMillis;
+        received = deletes;
         isResumable = false;
         try (PartialFile partial = new PartialFile(file, keyspace.records())) {
             partial.lock();
@@ -212,10 +207,10 @@ public final class Export {
             }
             progress.at(keys, next.map(Cursor::position).orElse(1.0));
         }
-        if (received.isEmpty()) {
-            format.end(partial.out(), partial.checksum());
+        if (format instanceof ExportEnd exact) {
+            exact.end(partial.out(), partial.checksum(), received);
         } else {
-            ExactFormat.end(partial.out(), partial.checksum(), received.get());
+            format.end(partial.out(), partial.checksum());
         }
         partial.sync();
         checkpoint.delete();
@@ -257,8 +252,7 @@ public final class Export {
         partial.sync();
         List<Object> values = new ArrayList<>(
                 List.of(continuity.text(), partial.size(), partial.checksum(), startMillis, keys, next, sample.text()));
-        received.ifPresent(deletes ->
-                values.addAll(List.of(deletes.linkedMillis(), deletes.separatedMillis(), deletes.sourceId())));
+        received.ifPresent(deletes -> values.addAll(deletes.values()));
         checkpoint.save(values.toArray());
     }
 
@@ -272,10 +266,7 @@ public final class Export {
         keys = Long.parseLong(saved.get(4));
         Cursor next = Cursor.parse(saved.get(5));
         sample.restore(saved.get(6));
-        if (saved.size() > 7) {
-            received = Optional.of(new ReceivedDeletes(
-                    Long.parseLong(saved.get(7)), Long.parseLong(saved.get(8)), Long.parseLong(saved.get(9))));
-        }
+        received = ReceivedDeletes.parse(saved.subList(7, saved.size()));
         if (!sample.survivesIn(keyspace, next, progress)) {
             throw new IllegalStateException(
                     "The first keys of the export have all been deleted or replaced, so the keyspace may have been truncated. Start it again.");

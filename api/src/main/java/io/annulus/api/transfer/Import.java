@@ -35,6 +35,7 @@ public final class Import {
         /**
          * Keep later writes and deletes. It needs an exact export that is younger than the tombstone retention, and a keyspace that is not linearizable.
          * An export whose region had not caught up is refused once the keyspace may have purged a delete that it lacks.
+         * A keyspace with other regions assumes that of a file that does not say, such as one of an earlier release.
          */
         MERGE,
         /** The same with an export of any age, although keys that were deleted and purged since then come back. */
@@ -51,10 +52,6 @@ public final class Import {
 
     private static final long ANY_AGE = Long.MAX_VALUE;
 
-    private static final String LACKS_DELETES =
-            "The export's region had not caught up with another one, whose deletes may have been purged since,"
-                    + " so a merge could bring deleted keys back. Import into an empty keyspace, or choose merge-any-age.";
-
     private static final int BATCH_KEYS = 4_096;
     private static final int SAMPLED_KEYS = 256;
     private static final long BATCH_BYTES = 8 << 20;
@@ -69,13 +66,14 @@ public final class Import {
     private final Checkpoint checkpoint;
     private final Continuity continuity;
     private final String fileVersion;
+    private final boolean isMerge;
+    private final Optional<ListedSlice> listed;
     private final List<String> notes = new ArrayList<>();
     private Optional<FileFormat.Origin> origin;
     private Optional<ReceivedDeletes> received;
     private long records;
     private long keys;
     private boolean joins;
-    private boolean isMerge;
 
     /** The cluster's time when the check met the first value with an expiry; 0 before. */
     private long checkMillis;
@@ -83,16 +81,20 @@ public final class Import {
     /** The wall time since which the file may have missed deletes that matter; {@link #ANY_AGE} if none does. */
     private long asOfMillis = ANY_AGE;
 
-    private Import(Keyspace keyspace, Path file, FileFormat format, Progress progress)
+    private Import(Keyspace keyspace, Path file, FileFormat format, boolean isMerge, Progress progress)
             throws IOException, InterruptedException {
         this.keyspace = keyspace;
         this.file = file;
         this.format = format;
         this.progress = progress;
         this.fileVersion = versionOf(file);
+        this.isMerge = isMerge;
+        this.listed = isMerge ? Optional.empty() : ListedSlice.of(file);
         this.checkpoint = new Checkpoint(
                 Checkpoint.beside(file, ".imported"),
-                "import into " + keyspace.settings().name() + " of " + fileVersion);
+                "import into " + keyspace.settings().name() + " of " + fileVersion
+                        + listed.map(slice -> " in the backup of " + slice.startMillis())
+                                .orElse(""));
         this.continuity = new Continuity(keyspace, progress, "import");
     }
 
@@ -105,7 +107,7 @@ public final class Import {
      */
     public static Result run(Keyspace keyspace, Path file, FileFormat format, Existing existing, Progress progress)
             throws IOException, InterruptedException {
-        Import work = new Import(keyspace, file, format, progress);
+        Import work = new Import(keyspace, file, format, false, progress);
         work.joins = existing != Existing.OVERWRITE;
         work.check();
         work.admit(existing);
@@ -120,7 +122,7 @@ public final class Import {
      */
     public static Result resume(Keyspace keyspace, Path file, FileFormat format, Progress progress)
             throws IOException, InterruptedException {
-        Import work = new Import(keyspace, file, format, progress);
+        Import work = new Import(keyspace, file, format, false, progress);
         long done = work.restore();
         if (work.isTooOld()) {
             throw new IllegalStateException(
@@ -138,9 +140,8 @@ public final class Import {
      */
     public static Result merge(Keyspace keyspace, Path file, long asOfMillis, Progress progress)
             throws IOException, InterruptedException {
-        Import work = new Import(keyspace, file, FileFormat.EXACT, progress);
+        Import work = new Import(keyspace, file, FileFormat.EXACT, true, progress);
         work.joins = true;
-        work.isMerge = true;
         work.asOfMillis = asOfMillis;
         work.check();
         if (!work.joins) {
@@ -215,6 +216,10 @@ public final class Import {
             notes.addAll(source.notes());
             received = ExactFormat.received(source);
         }
+        listed.ifPresent(slice -> {
+            origin = origin.map(own -> new FileFormat.Origin(own.mode(), slice.startMillis()));
+            received = slice.received();
+        });
         if (leases > 0) {
             notes.add("Left out " + leases + " leases.");
         }
@@ -298,7 +303,7 @@ public final class Import {
                 : Optional.empty();
     }
 
-    private void admit(Existing existing) throws InterruptedException {
+    private void admit(Existing existing) throws IOException, InterruptedException {
         String name = "Keyspace '" + keyspace.settings().name() + "'";
         Duration retention = keyspace.records().tombstoneRetention();
         if (existing == Existing.OVERWRITE || existing == Existing.MERGE_ANY_AGE && joins) {
@@ -329,17 +334,32 @@ public final class Import {
                             + " hours, so a merge could bring deleted keys back. Import into an empty keyspace, or choose merge-any-age.");
         }
         if (Retries.call(progress, () -> lacksPurgedDeletes(false))) {
-            throw notAdmitted(LACKS_DELETES + " To continue an interrupted import of this file, use --resume.");
+            throw notAdmitted(whyDeletesLack()
+                    + (checkpoint.load(4).isPresent()
+                            ? " To continue the interrupted import of this file, use --resume."
+                            : ""));
         }
     }
 
     /** Only a merge is as old as its export. A purge is announced well before it removes a tombstone, so one check covers a try. */
     private boolean lacksPurgedDeletes(boolean isAnnounced) {
-        ReceivedDeletes deletes = received.orElse(ReceivedDeletes.ALL);
+        if (origin.filter(from -> from.startMillis() == asOfMillis).isEmpty()
+                || !(keyspace.records() instanceof ImportTarget target)) {
+            return false;
+        }
+        ReceivedDeletes deletes =
+                received.orElseGet(() -> target.hasOtherRegions() ? ReceivedDeletes.NONE : ReceivedDeletes.ALL);
         return deletes.earliestMillis() != Long.MAX_VALUE
-                && asOfMillis == origin.orElseThrow().startMillis()
-                && keyspace.records() instanceof ImportTarget target
                 && Blocking.await(target.hasPurgedBeyond(deletes, isAnnounced));
+    }
+
+    private String whyDeletesLack() {
+        return (received.isPresent()
+                        ? "The export's region had not caught up with another one, whose deletes may have been purged since,"
+                        : "The file does not say which deletes of other regions it has, and this keyspace may have purged some,")
+                + " so a merge could bring deleted keys back. "
+                + (listed.isPresent() ? "Use kv:backup restore" : "Import into an empty keyspace")
+                + ", or choose merge-any-age.";
     }
 
     /** A restore records the history of its backup instead, and an operator who has chosen any age has accepted that deleted keys come back. */
@@ -420,7 +440,7 @@ public final class Import {
         Records target = keyspace.records();
         Retries.batch(progress, List.copyOf(batch.values()), some -> {
             if (lacksPurgedDeletes(true)) {
-                throw new IllegalStateException(LACKS_DELETES + " The keys that were merged before the purge stay.");
+                throw new IllegalStateException(whyDeletesLack() + " The keys that were merged before the purge stay.");
             }
             return joins
                     ? target.join(

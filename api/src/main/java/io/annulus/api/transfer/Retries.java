@@ -11,10 +11,13 @@ import io.annulus.api.bulk.Cursor;
 import io.annulus.api.bulk.KeyResult;
 import io.annulus.api.bulk.StoredRecord;
 import io.annulus.api.cluster.NodeId;
+import io.annulus.spi.backup.ExportSource;
+import io.annulus.spi.backup.ReceivedDeletes;
 import io.annulus.spi.health.Blocking;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -74,6 +77,10 @@ final class Retries {
             }
             return hiding;
         });
+    }
+
+    static Optional<ReceivedDeletes> deletes(Progress progress, Keyspace keyspace) throws InterruptedException {
+        return call(progress, () -> Blocking.await(ExportSource.deletesOf(keyspace, true)));
     }
 
     static void checkInterrupt() throws InterruptedException {

@@ -2,24 +2,28 @@ package io.annulus.api.transfer;
 
 import io.annulus.api.Keyspace;
 import io.annulus.api.bulk.Cursor;
+import io.annulus.spi.backup.ReceivedDeletes;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /** An export of a keyspace to several files. Together they have every key that existed from {@link #begin} to the end of the last. Thread-safe. */
 public final class SlicedExport {
     private final Keyspace keyspace;
     private final Continuity continuity;
+    private final Optional<ReceivedDeletes> received;
 
-    private SlicedExport(Keyspace keyspace, Continuity continuity) {
+    private SlicedExport(Keyspace keyspace, Continuity continuity, Optional<ReceivedDeletes> received) {
         this.keyspace = keyspace;
         this.continuity = continuity;
+        this.received = received;
     }
 
     /** @throws io.annulus.api.AnnulusException if unreachable nodes and hints could hide a write, in 60 tries */
     public static SlicedExport begin(Keyspace keyspace, Progress progress) throws InterruptedException {
         Continuity continuity = new Continuity(keyspace, progress, "export");
         Retries.standIns(progress, keyspace, false);
-        return new SlicedExport(keyspace, continuity);
+        return new SlicedExport(keyspace, continuity, Retries.deletes(progress, keyspace));
     }
 
     /**
@@ -30,6 +34,6 @@ public final class SlicedExport {
      */
     public long write(Cursor slice, Path file, FileFormat format, long startMillis, Progress progress)
             throws IOException, InterruptedException {
-        return new Export(keyspace, file, format, progress).slice(slice, file, continuity, startMillis);
+        return new Export(keyspace, file, format, progress).slice(slice, file, continuity, startMillis, received);
     }
 }

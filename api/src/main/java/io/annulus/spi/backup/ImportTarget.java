@@ -16,6 +16,9 @@ public interface ImportTarget {
      */
     CompletionStage<Boolean> announceImport(long exportMillis, Optional<ReceivedDeletes> received);
 
+    /** Whether the keyspace is linked to a region, or has not caught up since it was. Does not block; any thread. */
+    boolean hasOtherRegions();
+
     /**
      * Whether the keyspace may have purged a delete that an export lacks. Fails on a node that may have missed a purge. Does not block; any thread.
      *

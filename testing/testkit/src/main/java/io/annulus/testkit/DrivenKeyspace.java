@@ -295,13 +295,18 @@ final class DrivenKeyspace implements Keyspace, MapObserver.Source {
         }
 
         @Override
+        public boolean hasOtherRegions() {
+            return whileUp(real -> ((ImportTarget) real.records()).hasOtherRegions());
+        }
+
+        @Override
         public boolean mayLackDeletes() {
             return whileUp(real -> ((ExportSource) real.records()).mayLackDeletes());
         }
 
         @Override
-        public CompletionStage<Optional<ReceivedDeletes>> awaitDeletes() {
-            return asking(real -> ((ExportSource) real.records()).awaitDeletes());
+        public CompletionStage<Optional<ReceivedDeletes>> awaitDeletes(boolean waits) {
+            return asking(real -> ((ExportSource) real.records()).awaitDeletes(waits));
         }
 
         @Override

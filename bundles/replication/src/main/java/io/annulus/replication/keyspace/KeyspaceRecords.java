@@ -155,14 +155,19 @@ public final class KeyspaceRecords implements Records, OnDisk, LossHistory, Expo
     }
 
     @Override
+    public boolean hasOtherRegions() {
+        return parts.exports().hasOtherRegions(caller.settings().name());
+    }
+
+    @Override
     public boolean mayLackDeletes() {
         return parts.exports().mayLackDeletes(caller.settings().name());
     }
 
     @Override
-    public CompletionStage<Optional<ReceivedDeletes>> awaitDeletes() {
+    public CompletionStage<Optional<ReceivedDeletes>> awaitDeletes(boolean waits) {
         return caller.run(Operation.GET, 0, ExportHistory.MOST_MILLIS, (keyspace, leftMillis, done) -> parts.exports()
-                .awaitDeletes(keyspace, done::onResult));
+                .awaitDeletes(keyspace, waits, done::onResult));
     }
 
     private CompletionStage<List<KeyResult<Receipt>>> importing(

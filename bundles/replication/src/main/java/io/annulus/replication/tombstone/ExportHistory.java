@@ -1,6 +1,7 @@
 package io.annulus.replication.tombstone;
 
 import io.annulus.api.bulk.Cursor;
+import io.annulus.api.ring.Ring;
 import io.annulus.api.runtime.Completion;
 import io.annulus.replication.context.KeyspaceState;
 import io.annulus.replication.context.NodeContext;
@@ -24,39 +25,49 @@ public record ExportHistory(NodeContext node, PurgedTimes purged) {
     /** The wait, and a reading of the time of purge. */
     public static final int MOST_MILLIS = 2 * WAIT_MILLIS;
 
-    /** Whether a keyspace receives from a region, or has not caught up since it did. */
-    static boolean hasSenders(AgreedValues agreed, String keyspace) {
-        return !new Links(agreed).senders(keyspace).isEmpty()
-                || !Separations.regions(agreed, keyspace).isEmpty();
-    }
-
-    /** A detached region has no name. It is known by the keyspace's generation and by the regions from which it receives or is separated. */
-    static long sourceId(AgreedValues agreed, String keyspace) {
+    /** The regions from which a keyspace receives, or with which it has not caught up since it did. */
+    static SortedSet<String> senders(AgreedValues agreed, String keyspace) {
         SortedSet<String> regions = new TreeSet<>(new Links(agreed).senders(keyspace));
         regions.addAll(Separations.regions(agreed, keyspace));
+        return regions;
+    }
+
+    /** A detached region has no name. It is known by the keyspace's generation and by its {@link #senders}. */
+    static long sourceId(AgreedValues agreed, String keyspace) {
         Generation generation = Generation.of(agreed, keyspace);
-        return generation.id(generation.wireName(keyspace) + " " + String.join(",", regions));
+        return generation.id(generation.wireName(keyspace) + " " + String.join(",", senders(agreed, keyspace)));
+    }
+
+    /** Any thread. Such a keyspace refuses files that do not say what they lack, so its own must. */
+    public boolean hasOtherRegions(String keyspace) {
+        return node.ring()
+                .current()
+                .map(Ring::agreed)
+                .map(agreed -> !new Links(agreed).of(keyspace).isEmpty()
+                        || !Separations.regions(agreed, keyspace).isEmpty())
+                .orElse(true);
     }
 
     /** Any thread. */
     public boolean mayLackDeletes(String keyspace) {
         return node.ring()
                 .current()
-                .map(ring -> hasSenders(ring.agreed(), keyspace)
+                .map(ring -> !senders(ring.agreed(), keyspace).isEmpty()
                         || Separations.earliestMillis(ring.agreed(), keyspace) != Long.MAX_VALUE)
                 .orElse(true);
     }
 
     /** Event loop only. */
-    public void awaitDeletes(KeyspaceState keyspace, Consumer<Optional<ReceivedDeletes>> receiver) {
+    public void awaitDeletes(KeyspaceState keyspace, boolean waits, Consumer<Optional<ReceivedDeletes>> receiver) {
         // Fails as any operation does on a node without a ring.
         node.ring().place(keyspace, Cursor.start().first());
         AgreedValues agreed = node.ring().agreed();
         long separatedMillis = Separations.earliestMillis(agreed, keyspace.name());
         long sourceId = sourceId(agreed, keyspace.name());
-        if (hasSenders(agreed, keyspace.name()) || separatedMillis == Long.MAX_VALUE) {
+        if (hasOtherRegions(keyspace.name()) || separatedMillis == Long.MAX_VALUE) {
             awaitSenders(
                     keyspace,
+                    waits,
                     millis -> receiver.accept(Optional.of(new ReceivedDeletes(millis, separatedMillis, sourceId))));
         } else {
             // Restored data may never have been linked, so its time must not lead to a refusal.
@@ -65,7 +76,7 @@ public record ExportHistory(NodeContext node, PurgedTimes purged) {
     }
 
     /** Without catching up, the time of purge counts: a purge of any delete that arrives later exceeds it. An outdated reading is only lower. */
-    private void awaitSenders(KeyspaceState keyspace, LongConsumer receiver) {
+    private void awaitSenders(KeyspaceState keyspace, boolean waits, LongConsumer receiver) {
         List<String> senders = node.ring().links().senders(keyspace.name());
         Runnable behind = () -> purged.confirm(isKnown -> receiver.accept(purged.announcedMillis(keyspace)));
         if (senders.isEmpty()) {
@@ -73,6 +84,7 @@ public record ExportHistory(NodeContext node, PurgedTimes purged) {
             return;
         }
         node.otherRegions()
+                .filter(any -> waits)
                 .ifPresentOrElse(
                         regions -> regions.catchUp(
                                 senders,

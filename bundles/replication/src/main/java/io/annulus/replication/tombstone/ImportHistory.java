@@ -53,7 +53,7 @@ public record ImportHistory(NodeContext node, RingService rings, PurgedTimes pur
             } else {
                 done.onFailure(new UnavailableException(
                         "The merge cannot tell which deletes were purged, because this node is not in touch with most members."
-                                + " The keys that it has merged so far stay. Start or reconnect the members, and use --resume.",
+                                + " Start or reconnect the members, and merge again. Any keys that were merged stay.",
                         Receipt.none(0)));
             }
         });
@@ -86,7 +86,11 @@ public record ImportHistory(NodeContext node, RingService rings, PurgedTimes pur
     /** A file that does not say may lack any delete. A keyspace that gets its first sender later is checked then, because it holds data. */
     private long receivedMillis(KeyspaceState keyspace, Optional<ReceivedDeletes> received) {
         return received.map(ReceivedDeletes::earliestMillis)
-                .orElse(ExportHistory.hasSenders(node.ring().agreed(), keyspace.name()) ? 0 : Long.MAX_VALUE);
+                .orElse(
+                        ExportHistory.senders(node.ring().agreed(), keyspace.name())
+                                        .isEmpty()
+                                ? Long.MAX_VALUE
+                                : 0);
     }
 
     private void recordIfOld(KeyspaceState keyspace, long exportMillis, long receivedMillis, Completion<Boolean> done) {

@@ -160,8 +160,8 @@ final class BackupNodes implements Seams, AutoCloseable {
 
     /** A view whose stages are complete when it returns them. */
     static <T> T waiting(Class<T> type, T real, String keyspace, Observer observer) {
-        return type.cast(
-                Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (self, method, arguments) -> {
+        return type.cast(Proxy.newProxyInstance(
+                type.getClassLoader(), Callers.typesOf(type, real), (self, method, arguments) -> {
                     Object result;
                     try {
                         result = method.invoke(real, arguments);
@@ -226,11 +226,6 @@ final class BackupNodes implements Seams, AutoCloseable {
         public void write(OutputStream out, List<StoredRecord> records) throws IOException {
             observer.writing();
             EXACT.write(out, records);
-        }
-
-        @Override
-        public void end(OutputStream out, int checksum) throws IOException {
-            EXACT.end(out, checksum);
         }
 
         @Override

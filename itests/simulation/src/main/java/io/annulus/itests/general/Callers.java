@@ -68,18 +68,23 @@ final class Callers {
 
     /** Requests of a process that is gone never end. Nor does {@code lost}, because a lock would block the world's thread in it. */
     private <T> T waiting(Class<T> type, Object real, BooleanSupplier lives) {
-        Class<?>[] types = real instanceof ImportTarget
+        return type.cast(
+                Proxy.newProxyInstance(type.getClassLoader(), typesOf(type, real), (self, method, arguments) -> {
+                    boolean isSilent = method.getReturnType() == CompletionStage.class
+                            && (!lives.getAsBoolean() || method.getName().equals("lost"));
+                    try {
+                        return wrap(isSilent ? new CompletableFuture<>() : method.invoke(real, arguments), lives);
+                    } catch (InvocationTargetException e) {
+                        throw e.getCause();
+                    }
+                }));
+    }
+
+    /** What a proxy must implement, because exports and imports ask their records for more than {@link Records}. */
+    static Class<?>[] typesOf(Class<?> type, Object real) {
+        return real instanceof ImportTarget
                 ? new Class<?>[] {type, ExportSource.class, ImportTarget.class}
                 : new Class<?>[] {type};
-        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), types, (self, method, arguments) -> {
-            boolean isSilent = method.getReturnType() == CompletionStage.class
-                    && (!lives.getAsBoolean() || method.getName().equals("lost"));
-            try {
-                return wrap(isSilent ? new CompletableFuture<>() : method.invoke(real, arguments), lives);
-            } catch (InvocationTargetException e) {
-                throw e.getCause();
-            }
-        }));
     }
 
     private Object wrap(Object result, BooleanSupplier lives) {

@@ -2,17 +2,29 @@ package io.annulus.itests.general;
 
 import static io.annulus.itests.general.BackupRing.assertHas;
 import static io.annulus.itests.general.BackupRing.hourly;
+import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.annulus.api.Keyspace;
+import io.annulus.api.KeyspaceMode;
+import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.region.LinkStatus;
 import io.annulus.api.region.RegionLink;
+import io.annulus.api.transfer.FileFormat;
+import io.annulus.api.transfer.Import;
 import io.annulus.replication.TombstoneConfig;
+import io.annulus.rig.sim.RingSetup;
 import io.annulus.rig.sim.SimulatedRegion;
 import io.annulus.rig.sim.SimulatedRegions;
 import io.annulus.rig.sim.SimulatedRing;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -26,9 +38,17 @@ import org.junit.jupiter.params.provider.EnumSource;
 class RegionBackupsTest {
     private static final TombstoneConfig PERIODS = new TombstoneConfig(40_000, 6_000, 20_000);
 
+    /** A backup from before a purge is still young enough for a merge after it. */
+    private static final TombstoneConfig LONG_PERIODS = new TombstoneConfig(120_000, 6_000, 20_000);
+
+    private static final int KEYS = 10;
+
     private final SimulatedRegions rings = new SimulatedRegions();
 
     private final BackupRing backups = new BackupRing();
+
+    private TombstoneConfig periods = PERIODS;
+    private KeyspaceSettings[] keyspaces = {KeyspaceSettings.of(SimulatedRing.KEYSPACE, KeyspaceMode.CAUSAL, 3)};
 
     @TempDir
     Path directory;
@@ -109,13 +129,129 @@ class RegionBackupsTest {
         assertEquals(LinkStatus.State.REFUSED, west.status(successor).state());
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"SEND", "BOTH"})
+    void aSliceOfALaggingRegionIsNotMergedAfterThePurge(RegionLink.Direction direction) {
+        periods = LONG_PERIODS;
+        SimulatedRegion east = region("east");
+        SimulatedRegion west = withBackups("west");
+        rings.link(east, west, direction);
+        east.put("gone", "tea");
+        west.catchUp(east);
+        rings.cut(east, west);
+        east.delete("gone");
+        rings.seconds(130);
+        changeEverySlice(west);
+        Path backup = backups.create(1).path();
+        rings.links.heal();
+        east.until("the purge", () -> east.hasPurged("gone") && west.hasPurged("gone"));
+
+        assertAll(
+                () -> assertHas(backups.refusal(1, () -> mergeSlices(backup, west)), "had not caught up"),
+                () -> assertEquals(Set.of(), west.get("gone")));
+    }
+
+    @Test
+    void aSliceOfARegionThatHadCaughtUpIsMergedAfterALaterPurge() {
+        periods = LONG_PERIODS;
+        SimulatedRegion east = region("east");
+        SimulatedRegion west = withBackups("west");
+        rings.link(east, west);
+        east.put("gone", "tea");
+        east.delete("gone");
+        rings.seconds(100);
+        changeEverySlice(west);
+        Path backup = backups.create(1).path();
+        assertFalse(west.hasPurged("gone"));
+        east.until("the purge", () -> east.hasPurged("gone") && west.hasPurged("gone"));
+
+        assertEquals(KEYS, backups.run(1, () -> mergeSlices(backup, west)));
+        assertEquals(Set.of(), west.get("gone"));
+    }
+
+    @Test
+    void anUnchangedSliceIsAsYoungAsTheBackupWhoseManifestListsIt(@TempDir Path elsewhere) throws IOException {
+        SimulatedRegion west = withBackups("west");
+        west.put("kept", "milk");
+        backups.create(1);
+        rings.seconds(60);
+        Path backup = backups.create(1).path();
+
+        assertEquals(1, backups.run(1, () -> mergeSlices(backup, west)));
+
+        for (int index = 0; index < 2; index++) {
+            String slice = west.keyspaceName() + "." + index + ".annulus";
+            Files.copy(backup.resolve(slice), elsewhere.resolve(slice));
+        }
+        assertHas(backups.refusal(1, () -> mergeSlices(elsewhere, west)), "hours old");
+        west.delete("kept");
+        Files.copy(backups.create(1).path().resolve("MANIFEST"), elsewhere.resolve("MANIFEST"));
+        assertHas(backups.refusal(1, () -> mergeSlices(elsewhere, west)), "hours old");
+    }
+
+    @Test
+    void anUnchangedSliceLacksTheDeletesThatItsLatestBackupLacks() {
+        SimulatedRegion east = region("east");
+        SimulatedRegion west = withBackups("west");
+        rings.link(east, west, RegionLink.Direction.SEND);
+        east.put("gone", "tea");
+        east.put("kept", "milk");
+        west.catchUp(east);
+        backups.create(1);
+        rings.cut(east, west);
+        east.detach(west);
+        east.purge("gone");
+        Path backup = backups.create(1).path();
+
+        assertAll(
+                () -> assertHas(backups.refusal(1, () -> mergeSlices(backup, east)), "had not caught up"),
+                () -> assertEquals(Set.of(), east.get("gone")));
+    }
+
+    @Test
+    void aCutLinkDelaysTheBackupOfManyKeyspacesByAboutAMinute() {
+        List<String> names = IntStream.range(0, 20).mapToObj(i -> "k" + i).toList();
+        keyspaces = names.stream()
+                .map(name -> KeyspaceSettings.of(name, KeyspaceMode.CAUSAL, 3))
+                .toArray(KeyspaceSettings[]::new);
+        SimulatedRegion east = region("east");
+        SimulatedRegion west = withBackups("west");
+        rings.cut(east, west);
+        west.add(RegionLink.to(east.name(), west.linkTo(east).gateways(), Set.copyOf(names)));
+        long startMillis = west.node(1).clock().millis();
+
+        backups.create(1);
+
+        assertEquals(65_000, west.node(1).clock().millis() - startMillis, 15_000);
+    }
+
+    private void changeEverySlice(SimulatedRegion region) {
+        backups.fill(region.keyspaceName(), KEYS);
+    }
+
+    /** @return the number of keys with a value */
+    private static long mergeSlices(Path backup, SimulatedRegion region) throws IOException, InterruptedException {
+        Keyspace keyspace = BackupNodes.waiting(Keyspace.class, region.keyspace(1), "", BackupNodes.Observer.NONE);
+        long keys = 0;
+        try (DirectoryStream<Path> slices = Files.newDirectoryStream(backup, region.keyspaceName() + ".*.annulus")) {
+            for (Path slice : slices) {
+                keys += Import.run(keyspace, slice, FileFormat.EXACT, Import.Existing.MERGE, BackupNodes.VIRTUAL)
+                        .keys();
+            }
+        }
+        return keys;
+    }
+
     private SimulatedRegion region(String name) {
-        return rings.region(name, SimulatedRing.of(2).tombstones(PERIODS));
+        return rings.region(name, setup());
+    }
+
+    private RingSetup setup() {
+        return SimulatedRing.of(2).tombstones(periods).keyspaces(keyspaces);
     }
 
     private SimulatedRegion withBackups(String name) {
-        SimulatedRegion region =
-                rings.region(name, SimulatedRing.of(2).tombstones(PERIODS).seams(backups.services));
+        SimulatedRegion region = rings.region(name, setup().seams(backups.services));
         backups.serve(region, node -> hourly(directory, 2));
         backups.lastGood(1);
         return region;

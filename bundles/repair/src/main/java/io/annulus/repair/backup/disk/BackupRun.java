@@ -12,7 +12,9 @@ import io.annulus.repair.backup.BackupConfig;
 import io.annulus.repair.backup.BackupJob;
 import io.annulus.repair.backup.share.Task;
 import io.annulus.spi.backup.BackupSource;
+import io.annulus.spi.backup.ExportSource;
 import io.annulus.spi.backup.PurgeHistory;
+import io.annulus.spi.backup.ReceivedDeletes;
 import io.annulus.spi.ring.Generation;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -37,7 +39,7 @@ final class BackupRun {
     /** For a keyspace that is truncated again and again. */
     private static final int TRIES = 3;
 
-    /** The whole backup waits so long for absent nodes and their hints. */
+    /** The whole backup waits so long for absent nodes and their hints, and as long again for other regions. */
     private static final int PATIENCE_SECONDS = 60;
 
     private static final int PAUSE_SECONDS = 2;
@@ -54,6 +56,7 @@ final class BackupRun {
     private final long startNanos;
     private final Map<String, KeyspaceExport> exports = new TreeMap<>();
     private int patience = PATIENCE_SECONDS;
+    private long regionPatienceNanos = TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
     private Path folder;
     private Journal journal;
     private Optional<Manifest> latest;
@@ -184,9 +187,10 @@ final class BackupRun {
         try {
             Keyspace keyspace = node.keyspace(name, SliceExport.CONSUMER, idle);
             BackupSource source = keyspace.records().backupSource();
-            PurgeHistory purges = journal.begin(name, generation.epoch(), node.retried(idle, source::purges));
+            PurgeHistory purges = node.retried(idle, source::purges);
             BackupSource.Hiding hiding = await(source, BackupSource.Hiding::isQuorum);
-            exports.put(name, new KeyspaceExport(keyspace, generation.epoch(), sliceBits(), purges, hiding));
+            History history = journal.begin(name, generation.epoch(), new History(purges, awaitDeletes(keyspace)));
+            exports.put(name, new KeyspaceExport(keyspace, generation.epoch(), sliceBits(), history, hiding));
             return true;
         } catch (IllegalStateException | AnnulusException e) {
             if (e instanceof CancellationException || generation.equals(node.generation(name))) {
@@ -194,6 +198,15 @@ final class BackupRun {
             }
             return false;
         }
+    }
+
+    private Optional<ReceivedDeletes> awaitDeletes(Keyspace keyspace) throws InterruptedException {
+        TimeSource time = node.parts().runtime().time();
+        long beganNanos = time.nanos();
+        Optional<ReceivedDeletes> received =
+                node.retried(idle, () -> ExportSource.deletesOf(keyspace, regionPatienceNanos > 0));
+        regionPatienceNanos -= time.nanos() - beganNanos;
+        return received;
     }
 
     /** Asks again while the answer is not good enough and patience is left. */

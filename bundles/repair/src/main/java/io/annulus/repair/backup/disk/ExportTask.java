@@ -5,6 +5,7 @@ import io.annulus.api.cluster.NodeId;
 import io.annulus.repair.backup.Claim;
 import io.annulus.repair.backup.share.Task;
 import io.annulus.spi.backup.BackupSource;
+import io.annulus.spi.backup.ReceivedDeletes;
 import io.annulus.spi.storage.TokenPrefix;
 import java.util.List;
 import java.util.Optional;
@@ -18,6 +19,7 @@ import java.util.stream.Stream;
  * @param generation the epoch of the keyspace's generation
  * @param claim names the folder to write
  * @param hiding a quorum of them is one gap of the whole keyspace. The arcs are then judged by their owners, and the task has no need of the names
+ * @param received the deletes of other regions that had arrived before the first slice was read
  */
 record ExportTask(
         String keyspace,
@@ -25,6 +27,7 @@ record ExportTask(
         TokenPrefix range,
         Claim claim,
         BackupSource.Hiding hiding,
+        Optional<ReceivedDeletes> received,
         Optional<Earlier> earlier) {
 
     /**
@@ -64,6 +67,7 @@ record ExportTask(
                                 .map(NodeId::new)
                                 .collect(Collectors.toSet()),
                         Boolean.parseBoolean(id[4])),
+                ReceivedDeletes.parse(List.of(lines).subList(3, lines.length)),
                 Optional.of(lines[2].split(" ", 3))
                         .filter(words -> words.length == 3)
                         .map(words -> new Earlier(
@@ -78,7 +82,7 @@ record ExportTask(
     }
 
     ExportTask with(Optional<Earlier> found) {
-        return new ExportTask(keyspace, generation, range, claim, hiding, found);
+        return new ExportTask(keyspace, generation, range, claim, hiding, received, found);
     }
 
     /** The nodes that count like absent owners of every arc. */
@@ -93,7 +97,11 @@ record ExportTask(
                         + absent().stream().map(NodeId::name).sorted().collect(Collectors.joining(" ")) + "\n"
                         + earlier.map(old -> old.folder() + " " + old.isCurrent() + " "
                                         + old.slice().text())
-                                .orElse(""));
+                                .orElse("")
+                        + received.stream()
+                                .flatMap(deletes -> deletes.values().stream())
+                                .map(value -> "\n" + value)
+                                .collect(Collectors.joining()));
     }
 
     int index() {

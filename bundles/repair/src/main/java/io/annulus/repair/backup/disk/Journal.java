@@ -1,6 +1,5 @@
 package io.annulus.repair.backup.disk;
 
-import io.annulus.spi.backup.PurgeHistory;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -17,7 +16,7 @@ import java.util.zip.CRC32;
  * repeats work.
  *
  * <pre>
- *   purges KEYSPACE GENERATION SHARED ANNOUNCED ASSUMED CRC    before the first task of a keyspace
+ *   purges KEYSPACE GENERATION HISTORY CRC    before the first task of a keyspace
  *   slice KEYSPACE GENERATION BITS INDEX STAND_INS KEYS BYTES SHA256 HASH CRC    for a slice without gaps
  * </pre>
  */
@@ -27,7 +26,7 @@ final class Journal {
     private static final int MOST_BYTES = 64 << 20;
 
     private final Path file;
-    private final Map<String, PurgeHistory> purges = new HashMap<>();
+    private final Map<String, History> histories = new HashMap<>();
     private final Map<String, ExportTask.Earlier> slices = new HashMap<>();
 
     /** @param continued the folders of the earlier attempts */
@@ -38,10 +37,10 @@ final class Journal {
         }
     }
 
-    /** Notes the purges before a keyspace's export, and returns them with those before any earlier attempt. */
-    PurgeHistory begin(String keyspace, long generation, PurgeHistory now) throws IOException {
+    /** Notes the history before a keyspace's export, and returns it with that of any earlier attempt. */
+    History begin(String keyspace, long generation, History now) throws IOException {
         String id = keyspace + " " + generation;
-        PurgeHistory first = purges.merge(id, now, PurgeHistory::until);
+        History first = histories.merge(id, now, History::until);
         append("purges " + id + " " + first.text());
         return first;
     }
@@ -73,7 +72,7 @@ final class Journal {
             String line = whole.substring(0, Math.max(0, whole.lastIndexOf(' ')));
             if (sealed(line).equals(whole) && line.startsWith("purges ")) {
                 String[] words = line.split(" ", 4);
-                purges.merge(words[1] + " " + words[2], PurgeHistory.parse(words[3]), PurgeHistory::until);
+                histories.merge(words[1] + " " + words[2], History.parse(words[3]), History::until);
             } else if (sealed(line).equals(whole) && line.startsWith("slice ")) {
                 String[] words = line.split(" ", 7);
                 Slice slice = Slice.parse(words[1], Integer.parseInt(words[4]), words[6]);

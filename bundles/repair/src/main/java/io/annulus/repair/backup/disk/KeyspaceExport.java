@@ -23,18 +23,17 @@ final class KeyspaceExport {
     private final Map<String, String> settings;
     private final long generation;
     private final int bits;
-    private final PurgeHistory purgesBefore;
+    private final History atStart;
     private final Map<Integer, ExportTask.Outcome> finished = new TreeMap<>();
     private BackupSource.Hiding hiding;
 
     /** @param bits the keyspace has {@code 2^bits} slices */
-    KeyspaceExport(
-            Keyspace keyspace, long generation, int bits, PurgeHistory purgesBefore, BackupSource.Hiding hiding) {
+    KeyspaceExport(Keyspace keyspace, long generation, int bits, History atStart, BackupSource.Hiding hiding) {
         this.keyspace = keyspace;
         this.settings = keyspace.records().configuration();
         this.generation = generation;
         this.bits = bits;
-        this.purgesBefore = purgesBefore;
+        this.atStart = atStart;
         this.hiding = hiding;
     }
 
@@ -67,7 +66,13 @@ final class KeyspaceExport {
         return IntStream.range(0, 1 << bits)
                 .filter(index -> !finished.containsKey(index))
                 .mapToObj(index -> new ExportTask(
-                        name(), generation, new TokenPrefix(bits, index), claim, hiding, Optional.empty()))
+                        name(),
+                        generation,
+                        new TokenPrefix(bits, index),
+                        claim,
+                        hiding,
+                        atStart.received(),
+                        Optional.empty()))
                 .map(task -> task.with(journal.earlier(task.id())
                         .or(() -> before.map(part -> new ExportTask.Earlier(
                                 latest.get().claim().name(), part.slices().get(task.index()), false)))))
@@ -113,7 +118,7 @@ final class KeyspaceExport {
         return new Manifest.Part(
                 name(),
                 settings,
-                Optional.of(purgesBefore.until(purgesAfter)),
+                Optional.of(new History(atStart.purges().until(purgesAfter), atStart.received())),
                 finished.values().stream().map(ExportTask.Outcome::slice).toList(),
                 gaps);
     }

@@ -6,7 +6,6 @@ import io.annulus.api.backup.Backup;
 import io.annulus.api.backup.BackupFolder;
 import io.annulus.api.backup.BackupGap;
 import io.annulus.repair.backup.Claim;
-import io.annulus.spi.backup.PurgeHistory;
 import java.io.IOException;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
@@ -34,14 +33,15 @@ import java.util.stream.Stream;
  *   SERIES NUMBER START_MILLIS NODE
  *   previous NUMBER                 the last finished backup that the ring knew, or 0
  *   keyspace NAME KEY=VALUE ...     the keys of its file, with URL-encoded values
- *   purges SHARED ANNOUNCED ASSUMED its {@link PurgeHistory}
+ *   purges SHARED ANNOUNCED ASSUMED [LINKED SEPARATED SOURCE]
+ *                                   its {@link History}
  *   slice KEYS BYTES SHA256 HASH READ_MILLIS
  *                                   for each of its slices, from 0
  *   gap FIRST LAST CAUSE NODE ...   for each range that may lack writes
  *   SHA256                          of all lines before
  * </pre>
  *
- * <p>Version 1 has no lines {@code previous}, {@code purges} and {@code gap}, and its slices end with SHA256.
+ * <p>Version 1 has no lines {@code previous}, {@code purges} and {@code gap}, and its slices end with SHA256. The import of a slice reads version 2 as well.
  */
 record Manifest(Claim claim, OptionalLong previous, List<Part> parts) {
     static final String FILE = "MANIFEST";
@@ -54,7 +54,7 @@ record Manifest(Claim claim, OptionalLong previous, List<Part> parts) {
     record Part(
             String keyspace,
             Map<String, String> settings,
-            Optional<PurgeHistory> purges,
+            Optional<History> history,
             List<Slice> slices,
             List<BackupGap> gaps) {}
 
@@ -111,11 +111,7 @@ record Manifest(Claim claim, OptionalLong previous, List<Part> parts) {
             case "gap" -> part.gaps().add(Gaps.parse(part.keyspace(), text));
             case "purges" -> {
                 return new Part(
-                        part.keyspace(),
-                        part.settings(),
-                        Optional.of(PurgeHistory.parse(text)),
-                        part.slices(),
-                        part.gaps());
+                        part.keyspace(), part.settings(), Optional.of(History.parse(text)), part.slices(), part.gaps());
             }
             default -> throw new IllegalArgumentException("A line begins with '" + kind + "'.");
         }
@@ -132,7 +128,7 @@ record Manifest(Claim claim, OptionalLong previous, List<Part> parts) {
                     .forEach((key, value) ->
                             body.append(" " + key + "=" + URLEncoder.encode(value, StandardCharsets.UTF_8)));
             body.append('\n');
-            part.purges().ifPresent(purges -> body.append("purges " + purges.text() + "\n"));
+            part.history().ifPresent(history -> body.append("purges " + history.text() + "\n"));
             part.slices().forEach(slice -> body.append("slice " + slice.text() + "\n"));
             part.gaps().forEach(gap -> body.append("gap " + Gaps.text(gap) + "\n"));
         }

@@ -163,7 +163,8 @@ final class RestoreRun {
         marks.put(name, earlier.orElse(new RestoreMark(manifest.claim().name(), generation, nowMillis, 0)));
         purges.put(
                 name,
-                part.purges()
+                part.history()
+                        .map(History::purges)
                         .orElseGet(() -> PurgeHistory.unknown(
                                 manifest.claim().startMillis(),
                                 keyspace.records().tombstoneRetention().toMillis())));

@@ -9,6 +9,7 @@ import io.annulus.api.bulk.StoredRecord;
 import io.annulus.api.transfer.FileFormat;
 import io.annulus.api.transfer.Progress;
 import io.annulus.spi.backup.BackupSource;
+import io.annulus.spi.backup.ExportEnd;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.nio.channels.Channels;
@@ -166,7 +167,7 @@ final class SliceExport {
                 next = page.next();
                 progress.at(keys, next.map(this::shareAt).orElse(1.0));
             }
-            format.end(out, (int) out.getChecksum().getValue());
+            ((ExportEnd) FileFormat.EXACT).end(out, (int) out.getChecksum().getValue(), task.received());
             out.flush();
             channel.force(true);
         }

@@ -9,6 +9,7 @@ import io.annulus.api.backup.BackupGap;
 import io.annulus.api.cluster.NodeId;
 import io.annulus.repair.backup.Claim;
 import io.annulus.spi.backup.PurgeHistory;
+import io.annulus.spi.backup.ReceivedDeletes;
 import java.io.IOException;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
@@ -197,7 +198,8 @@ class BackupDirectoryTest {
         Path partial = directory().begin(claim);
         Files.write(partial.resolve(FILE), new byte[1]);
         List<Slice> slices = List.of(new Slice(FILE, keys, 1, "00", OptionalLong.of(-5), 7));
-        Manifest.Part part = new Manifest.Part("k", Map.of(), Optional.of(PurgeHistory.NONE), slices, gaps);
+        History history = new History(PurgeHistory.NONE, Optional.of(new ReceivedDeletes(3, 2, -1)));
+        Manifest.Part part = new Manifest.Part("k", Map.of(), Optional.of(history), slices, gaps);
         return directory()
                 .publish(partial, new Manifest(claim, OptionalLong.of(previous), List.of(part)))
                 .path();

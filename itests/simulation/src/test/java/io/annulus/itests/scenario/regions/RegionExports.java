@@ -14,16 +14,31 @@ import io.annulus.rig.sim.RingSetup;
 import io.annulus.rig.sim.SimulatedRegion;
 import io.annulus.rig.sim.SimulatedRegions;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.lang.reflect.Proxy;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two regions, and the file through which a test exports and merges their keyspace. */
 abstract class RegionExports {
+    static final Progress INTERRUPTS = (keys, share) -> {
+        throw new CancellationException();
+    };
+
+    /** Frozen with format 10: an export without records, of a region that has east's deletes up to 1,000 ms. It began in the year 2100. */
+    static final byte[] STORED_EXPORT = Base64.getDecoder()
+            .decode(
+                    "YW5udWx1cy1leHBvcnQKAQAAAA8BAAADuyzD2ABjYXVzYWyUZF2xAwAAAByFpnCwf/////////8AAAAAAAAD6NC+itvq68QRXvBHjQ==");
+
+    private static final int LAST_FRAME_BYTES = 37;
+
     final SimulatedRegions rings = new SimulatedRegions();
     final SimulatedRegion east = rings.region("east", setup());
     final SimulatedRegion west = rings.region("west", setup());
@@ -77,6 +92,15 @@ abstract class RegionExports {
                 notes.add(text);
             }
         });
+    }
+
+    /** Makes the file one that does not say which deletes it has, as those of earlier releases. */
+    void forgetDeletes() throws IOException {
+        byte[] export = Files.readAllBytes(file());
+        try (OutputStream out = Files.newOutputStream(file())) {
+            out.write(export, 0, export.length - LAST_FRAME_BYTES);
+            FileFormat.EXACT.end(out);
+        }
     }
 
     void merge(SimulatedRegion region) throws IOException, InterruptedException {

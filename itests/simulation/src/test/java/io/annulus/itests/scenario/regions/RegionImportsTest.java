@@ -4,13 +4,8 @@ import static io.annulus.itests.scenario.regions.Carts.KEYSPACE;
 import static io.annulus.itests.scenario.regions.Carts.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.annulus.api.Keyspace;
-import io.annulus.api.bulk.Cursor;
 import io.annulus.api.region.LinkStatus;
 import io.annulus.api.region.RegionLink.Direction;
-import io.annulus.api.transfer.FileFormat;
-import io.annulus.api.transfer.Progress;
-import io.annulus.api.transfer.SlicedExport;
 import io.annulus.rig.sim.SimulatedRegion;
 import io.annulus.spi.backup.ImportTarget;
 import io.annulus.spi.backup.ReceivedDeletes;
@@ -132,19 +127,12 @@ class RegionImportsTest extends RegionExports {
         assertHas(west.failToCatchUp(east), MISSED_PURGE);
     }
 
-    /** Backups and earlier releases write such files too. */
+    /** Earlier releases write such files. */
     @ParameterizedTest
     @CsvSource({"SEND", "BOTH"})
     void aFileThatDoesNotSayWhichDeletesItHasIsChecked(Direction direction) throws Exception {
-        deleteBehindACut(direction);
-        SlicedExport.begin(driven(Keyspace.class, west.keyspace(1)), Progress.NONE)
-                .write(
-                        Cursor.start(),
-                        file(),
-                        FileFormat.EXACT,
-                        west.node(1).clock().millis(),
-                        Progress.NONE);
-        healAndPurge();
+        exportWithoutADelete(direction);
+        forgetDeletes();
 
         merge(west);
 

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.annulus.api.Keyspace;
+import io.annulus.api.bulk.Cursor;
 import io.annulus.api.bulk.DataIdentity;
 import io.annulus.api.message.Verb;
 import io.annulus.api.region.RegionLink.Direction;
@@ -15,13 +16,13 @@ import io.annulus.api.transfer.Export;
 import io.annulus.api.transfer.FileFormat;
 import io.annulus.api.transfer.Import;
 import io.annulus.api.transfer.Progress;
+import io.annulus.api.transfer.SlicedExport;
 import io.annulus.rig.sim.SimulatedRegion;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.Base64;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
@@ -34,15 +35,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The export of a lagging or detached region is not merged where a delete that it lacks may have been purged. */
 class RegionMergesTest extends RegionExports {
-    private static final Progress INTERRUPTS = (keys, share) -> {
-        throw new CancellationException();
-    };
-
-    /** Frozen with format 10: an export without records, of a region that has east's deletes up to 1,000 ms. It began in the year 2100. */
-    private static final byte[] STORED_EXPORT = Base64.getDecoder()
-            .decode(
-                    "YW5udWx1cy1leHBvcnQKAQAAAA8BAAADuyzD2ABjYXVzYWyUZF2xAwAAAByFpnCwf/////////8AAAAAAAAD6NC+itvq68QRXvBHjQ==");
-
     @ParameterizedTest
     @CsvSource({"SEND, false", "SEND, true", "BOTH, false", "BOTH, true"})
     void aMergeIsRefusedAfterThePurgeOfADeleteThatItsExportLacks(Direction direction, boolean intoEast)
@@ -52,6 +44,79 @@ class RegionMergesTest extends RegionExports {
         target.put("kept", "milk");
 
         assertRefused(target, () -> merge(target));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"SEND, false", "SEND, true", "BOTH, false", "BOTH, true"})
+    void aLinkedKeyspaceThatHasPurgedRefusesAFileThatDoesNotSayWhatItLacks(Direction direction, boolean intoEast)
+            throws Exception {
+        exportWithoutADelete(direction);
+        forgetDeletes();
+        SimulatedRegion target = intoEast ? east : west;
+        target.put("kept", "milk");
+
+        assertRefused(target, "does not say which deletes", () -> merge(target));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void suchAFileIsMergedWithoutALinkOrWithoutAPurge(boolean isLinked) throws Exception {
+        east.put("kept", "milk");
+        if (isLinked) {
+            rings.link(east, west, Direction.SEND);
+        } else {
+            east.purge("gone");
+        }
+        west.put("theirs", "salt");
+        export(west);
+        forgetDeletes();
+
+        merge(east);
+
+        assertEquals(Set.of("salt"), east.get("theirs"));
+    }
+
+    @Test
+    void aSlicedExportSaysWhatItLacks() throws Exception {
+        deleteBehindACut(Direction.BOTH);
+        long startMillis = west.node(1).clock().millis();
+        SlicedExport.begin(driven(Keyspace.class, west.keyspace(1)), Progress.NONE)
+                .write(Cursor.start(), file(), FileFormat.EXACT, startMillis, Progress.NONE);
+        healAndPurge();
+        west.put("kept", "milk");
+
+        assertRefused(west, () -> merge(west));
+    }
+
+    @Test
+    void aSenderThatWasRestoredMergesItsOwnExport() throws Exception {
+        west.put("theirs", "salt");
+        export(west);
+        east.await(east.annulus(1).truncate(east.keyspaceName()));
+        merge(east);
+        share(Direction.SEND);
+        east.purge("gone");
+        Files.delete(file());
+        export(east);
+
+        merge(east);
+
+        assertEquals(Set.of("salt"), east.get("theirs"));
+    }
+
+    @Test
+    void aRefusalAdvisesToResumeOnlyAfterAnInterruption() throws Exception {
+        deleteBehindACut(Direction.BOTH);
+        west.put("kept", "milk");
+        export(west);
+        interruptedMerge(1);
+        healAndPurge();
+
+        assertRefused(west, "--resume", () -> merge(west));
+        Files.delete(directory.resolve("export.imported"));
+        assertHas(
+                assertThrows(IllegalStateException.class, () -> merge(west)).getMessage(),
+                "choose merge-any-age. Nothing was changed.");
     }
 
     @Test
@@ -259,8 +324,12 @@ class RegionMergesTest extends RegionExports {
     }
 
     private static void assertRefused(SimulatedRegion target, Executable merge) {
+        assertRefused(target, "had not caught up", merge);
+    }
+
+    private static void assertRefused(SimulatedRegion target, String reason, Executable merge) {
         assertAll(
-                () -> assertHas(assertThrows(IllegalStateException.class, merge).getMessage(), "had not caught up"),
+                () -> assertHas(assertThrows(IllegalStateException.class, merge).getMessage(), reason),
                 () -> assertEquals(Set.of(), target.get("gone")));
     }
 }

@@ -1,0 +1,33 @@
+package io.annulus.repair.backup.disk;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class JournalTest {
+    @TempDir
+    Path first;
+
+    @TempDir
+    Path second;
+
+    @ParameterizedTest
+    @CsvSource({
+        "1 1 0 10 40 7, 2 2 0 20 30 7, 1 2 0 10 30 7",
+        "1 1 0 10 40 7, 2 2 0 20 30 8, 1 2 0 10 30 0",
+        "1 1 0, 2 2 0 20 30 7, 1 2 0",
+        "1 1 0 10 40 7, 2 2 0, 1 2 0"
+    })
+    void aContinuedBackupLacksWhatEitherAttemptLacked(String before, String now, String both) throws IOException {
+        new Journal(first, List.of()).begin("k", 1, History.parse(before));
+
+        History history = new Journal(second, List.of(first)).begin("k", 1, History.parse(now));
+
+        assertEquals(both, history.text());
+    }
+}
