@@ -74,7 +74,8 @@ final class Decisions {
             SimulatedAnnulus node,
             BiConsumer<Repairs, Completion<DoubtReport>> command,
             List<KeyspaceRange> known) {
-        if (region.losses == 0) {
+        // Rebuilding a node whose snapshot lacks arcs replaces an owner. That excuses no write.
+        if (region.losses == 0 && region.lackingArcs.isEmpty()) {
             stage.violation("health", node.node() + " reports a range in doubt, but no data was lost");
         }
         List<KeyspaceRange> ranges = new ArrayList<>(known);

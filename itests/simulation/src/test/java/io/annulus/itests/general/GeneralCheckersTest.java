@@ -119,6 +119,12 @@ class GeneralCheckersTest {
 
     @Tag("thorough")
     @Test
+    void aSoleOwnerThatIsRebuiltBecauseItsSnapshotLacksArcsLeavesThemInDoubt() {
+        assertEquals(List.of(), GeneralRun.of(Plan.of(7_310_919), Seams.NONE).violations());
+    }
+
+    @Tag("thorough")
+    @Test
     void aZoneThatIsLostSoonAfterAShortPartitionIsMarkedDownInTime() {
         assertEquals(List.of(), GeneralRun.of(Plan.of(3_133_283), Seams.NONE).violations());
     }
