@@ -3,12 +3,17 @@ package io.annulus.shell.command;
 import io.annulus.api.transfer.FileFormat;
 import io.annulus.shell.transfer.JsonLines;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Locale;
 
 /** Tells the formats of export files apart. */
 final class ExportFiles {
+    private static final byte[] MANIFEST_START = "annulus-backup ".getBytes(StandardCharsets.US_ASCII);
+
     private ExportFiles() {}
 
     static boolean hasJsonName(String file) {
@@ -17,6 +22,11 @@ final class ExportFiles {
 
     /** An exact export that has lost all its bytes must not pass as JSON Lines without keys. */
     static FileFormat formatOf(Path file) throws IOException {
+        if (isManifest(Files.isDirectory(file) ? file.resolve("MANIFEST") : file)) {
+            throw new IOException(
+                    file
+                            + " is a backup or its manifest, not an export. Use kv:backup, or name one of its files KEYSPACE.N.annulus.");
+        }
         if (FileFormat.isExact(file)) {
             return FileFormat.EXACT;
         }
@@ -25,5 +35,14 @@ final class ExportFiles {
                     file + " is empty. Copy it again, or name it *.jsonl if it is JSON Lines without keys.");
         }
         return new JsonLines();
+    }
+
+    private static boolean isManifest(Path file) throws IOException {
+        if (!Files.isRegularFile(file)) {
+            return false;
+        }
+        try (InputStream in = Files.newInputStream(file)) {
+            return Arrays.equals(in.readNBytes(MANIFEST_START.length), MANIFEST_START);
+        }
     }
 }
