@@ -112,7 +112,7 @@ public final class Export {
             ReceivedDeletes deletes = received.orElse(ReceivedDeletes.ALL);
             if (deletes.linkedMillis() != Long.MAX_VALUE) {
                 progress.note(
-                        "The file may lack writes and deletes of another region, so a later merge may be refused. To avoid that, run kv:regions --catch-up REGION, and export again.");
+                        "The file may lack writes and deletes of another region, so a later merge may be refused. kv:regions shows which link is paused, down or behind. Export again when it has caught up.");
             } else if (deletes.separatedMillis() != Long.MAX_VALUE) {
                 progress.note(
                         "The keyspace has not caught up with a region since a detachment or a restore, so a merge may be refused in another keyspace, or here after a change of the links. An empty keyspace takes the file.");

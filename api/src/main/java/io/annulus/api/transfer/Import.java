@@ -348,14 +348,14 @@ public final class Import {
             return false;
         }
         ReceivedDeletes deletes =
-                received.orElseGet(() -> target.hasOtherRegions() ? ReceivedDeletes.NONE : ReceivedDeletes.ALL);
+                received.orElseGet(() -> target.distrustsSilentFiles() ? ReceivedDeletes.NONE : ReceivedDeletes.ALL);
         return deletes.earliestMillis() != Long.MAX_VALUE
                 && Blocking.await(target.hasPurgedBeyond(deletes, isAnnounced));
     }
 
     private String whyDeletesLack() {
         return (received.isPresent()
-                        ? "The export's region had not caught up with another one, whose deletes may have been purged since,"
+                        ? "The file's region had not caught up with another one, or its backup has gaps. Deletes that it lacks may have been purged,"
                         : "The file does not say which deletes of other regions it has, and this keyspace may have purged some,")
                 + " so a merge could bring deleted keys back. "
                 + (listed.isPresent() ? "Use kv:backup restore" : "Import into an empty keyspace")

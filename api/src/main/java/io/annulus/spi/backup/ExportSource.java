@@ -24,7 +24,7 @@ public interface ExportSource {
      * Waits up to 10 s for the regions that send the keyspace. Call it before the first read.
      *
      * @param waits false to assume at once that this region lags
-     * @return empty for restored data in a keyspace without other regions
+     * @return empty for restored data in a keyspace without senders
      */
     CompletionStage<Optional<ReceivedDeletes>> awaitDeletes(boolean waits);
 }

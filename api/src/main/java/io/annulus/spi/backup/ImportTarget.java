@@ -16,8 +16,8 @@ public interface ImportTarget {
      */
     CompletionStage<Boolean> announceImport(long exportMillis, Optional<ReceivedDeletes> received);
 
-    /** Whether the keyspace is linked to a region, or has not caught up since it was. Does not block; any thread. */
-    boolean hasOtherRegions();
+    /** Whether a file that does not say which deletes it has may be of one of the keyspace's other regions. Does not block; any thread. */
+    boolean distrustsSilentFiles();
 
     /**
      * Whether the keyspace may have purged a delete that an export lacks. Fails on a node that may have missed a purge. Does not block; any thread.

@@ -295,8 +295,8 @@ final class DrivenKeyspace implements Keyspace, MapObserver.Source {
         }
 
         @Override
-        public boolean hasOtherRegions() {
-            return whileUp(real -> ((ImportTarget) real.records()).hasOtherRegions());
+        public boolean distrustsSilentFiles() {
+            return whileUp(real -> ((ImportTarget) real.records()).distrustsSilentFiles());
         }
 
         @Override

@@ -155,8 +155,8 @@ public final class KeyspaceRecords implements Records, OnDisk, LossHistory, Expo
     }
 
     @Override
-    public boolean hasOtherRegions() {
-        return parts.exports().hasOtherRegions(caller.settings().name());
+    public boolean distrustsSilentFiles() {
+        return parts.exports().distrustsSilentFiles(caller.settings().name());
     }
 
     @Override

@@ -29,6 +29,7 @@ public record ExportHistory(NodeContext node, PurgedTimes purged) {
     static SortedSet<String> senders(AgreedValues agreed, String keyspace) {
         SortedSet<String> regions = new TreeSet<>(new Links(agreed).senders(keyspace));
         regions.addAll(Separations.regions(agreed, keyspace));
+        regions.addAll(agreed.under(Separations.foreignPrefix(keyspace)).keySet());
         return regions;
     }
 
@@ -38,13 +39,18 @@ public record ExportHistory(NodeContext node, PurgedTimes purged) {
         return generation.id(generation.wireName(keyspace) + " " + String.join(",", senders(agreed, keyspace)));
     }
 
-    /** Any thread. Such a keyspace refuses files that do not say what they lack, so its own must. */
-    public boolean hasOtherRegions(String keyspace) {
+    /** Restored data without senders may never have been linked, so its time must not lead to a refusal. */
+    private static boolean writesSilentFiles(AgreedValues agreed, String keyspace) {
+        return senders(agreed, keyspace).isEmpty() && Separations.earliestMillis(agreed, keyspace) != Long.MAX_VALUE;
+    }
+
+    /** Any thread. A keyspace whose own files do not say what they lack must take such files. */
+    public boolean distrustsSilentFiles(String keyspace) {
         return node.ring()
                 .current()
                 .map(Ring::agreed)
-                .map(agreed -> !new Links(agreed).of(keyspace).isEmpty()
-                        || !Separations.regions(agreed, keyspace).isEmpty())
+                .map(agreed -> !senders(agreed, keyspace).isEmpty()
+                        || !new Links(agreed).of(keyspace).isEmpty() && !writesSilentFiles(agreed, keyspace))
                 .orElse(true);
     }
 
@@ -64,15 +70,14 @@ public record ExportHistory(NodeContext node, PurgedTimes purged) {
         AgreedValues agreed = node.ring().agreed();
         long separatedMillis = Separations.earliestMillis(agreed, keyspace.name());
         long sourceId = sourceId(agreed, keyspace.name());
-        if (hasOtherRegions(keyspace.name()) || separatedMillis == Long.MAX_VALUE) {
-            awaitSenders(
-                    keyspace,
-                    waits,
-                    millis -> receiver.accept(Optional.of(new ReceivedDeletes(millis, separatedMillis, sourceId))));
-        } else {
-            // Restored data may never have been linked, so its time must not lead to a refusal.
+        if (writesSilentFiles(agreed, keyspace.name())) {
             receiver.accept(Optional.empty());
+            return;
         }
+        awaitSenders(
+                keyspace,
+                waits,
+                millis -> receiver.accept(Optional.of(new ReceivedDeletes(millis, separatedMillis, sourceId))));
     }
 
     /** Without catching up, the time of purge counts: a purge of any delete that arrives later exceeds it. An outdated reading is only lower. */

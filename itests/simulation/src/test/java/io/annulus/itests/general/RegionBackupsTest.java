@@ -32,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A backup carries the purges of its keyspaces, so that no link brings a deleted key back after its restore. */
 @Tag("slow")
@@ -47,6 +48,7 @@ class RegionBackupsTest {
 
     private final BackupRing backups = new BackupRing();
 
+    private int nodes = 2;
     private TombstoneConfig periods = PERIODS;
     private KeyspaceSettings[] keyspaces = {KeyspaceSettings.of(SimulatedRing.KEYSPACE, KeyspaceMode.CAUSAL, 3)};
 
@@ -151,8 +153,9 @@ class RegionBackupsTest {
                 () -> assertEquals(Set.of(), west.get("gone")));
     }
 
-    @Test
-    void aSliceOfARegionThatHadCaughtUpIsMergedAfterALaterPurge() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aSliceOfARegionThatHadCaughtUpIsMergedAfterALaterPurge(boolean hasManifest) throws IOException {
         periods = LONG_PERIODS;
         SimulatedRegion east = region("east");
         SimulatedRegion west = withBackups("west");
@@ -163,6 +166,9 @@ class RegionBackupsTest {
         changeEverySlice(west);
         Path backup = backups.create(1).path();
         assertFalse(west.hasPurged("gone"));
+        if (!hasManifest) {
+            Files.delete(backup.resolve("MANIFEST"));
+        }
         east.until("the purge", () -> east.hasPurged("gone") && west.hasPurged("gone"));
 
         assertEquals(KEYS, backups.run(1, () -> mergeSlices(backup, west)));
@@ -209,6 +215,26 @@ class RegionBackupsTest {
     }
 
     @Test
+    void aSliceWithAGapIsNotMergedAfterAPurge(@TempDir Path elsewhere) throws IOException {
+        nodes = 5;
+        periods = LONG_PERIODS;
+        SimulatedRegion west = withBackups("west");
+        west.delete("gone");
+        rings.seconds(120);
+        west.until("the purge", () -> west.hasPurged("gone"));
+        changeEverySlice(west);
+        west.stop(4, 5);
+        backups.refusal(1, () -> backups.service(1).create(BackupNodes.VIRTUAL));
+        Path backup = directory.resolve(
+                backups.service(1).lastIncomplete().orElseThrow().name());
+        String slice = west.keyspaceName() + ".0.annulus";
+        Files.copy(backup.resolve(slice), elsewhere.resolve(slice));
+        west.start(4, 5);
+
+        assertHas(backups.refusal(1, () -> mergeSlices(elsewhere, west)), "its backup has gaps");
+    }
+
+    @Test
     void aCutLinkDelaysTheBackupOfManyKeyspacesByAboutAMinute() {
         List<String> names = IntStream.range(0, 20).mapToObj(i -> "k" + i).toList();
         keyspaces = names.stream()
@@ -247,7 +273,7 @@ class RegionBackupsTest {
     }
 
     private RingSetup setup() {
-        return SimulatedRing.of(2).tombstones(periods).keyspaces(keyspaces);
+        return SimulatedRing.of(nodes).tombstones(periods).keyspaces(keyspaces);
     }
 
     private SimulatedRegion withBackups(String name) {

@@ -6,14 +6,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.zip.CRC32;
 
 /**
  * The file {@code PROGRESS} of an unfinished backup, from which a later attempt takes the finished slices. It is not synced, because a lost line only
- * repeats work.
+ * repeats work. For that, a slice counts only after the line with its keyspace's history.
  *
  * <pre>
  *   purges KEYSPACE GENERATION HISTORY CRC    before the first task of a keyspace
@@ -68,17 +70,21 @@ final class Journal {
         if (!Files.isRegularFile(path) || Files.size(path) > MOST_BYTES) {
             return;
         }
+        Set<String> begun = new HashSet<>();
         for (String whole : Files.readAllLines(path, StandardCharsets.ISO_8859_1)) {
             String line = whole.substring(0, Math.max(0, whole.lastIndexOf(' ')));
             if (sealed(line).equals(whole) && line.startsWith("purges ")) {
                 String[] words = line.split(" ", 4);
+                begun.add(words[1] + " " + words[2]);
                 histories.merge(words[1] + " " + words[2], History.parse(words[3]), History::until);
             } else if (sealed(line).equals(whole) && line.startsWith("slice ")) {
                 String[] words = line.split(" ", 7);
                 Slice slice = Slice.parse(words[1], Integer.parseInt(words[4]), words[6]);
-                slices.putIfAbsent(
-                        String.join(" ", List.of(words).subList(1, 6)),
-                        new ExportTask.Earlier(folder.getFileName().toString(), slice, true));
+                if (begun.contains(words[1] + " " + words[2])) {
+                    slices.putIfAbsent(
+                            String.join(" ", List.of(words).subList(1, 6)),
+                            new ExportTask.Earlier(folder.getFileName().toString(), slice, true));
+                }
             }
         }
     }

@@ -10,6 +10,7 @@ import io.annulus.api.transfer.FileFormat;
 import io.annulus.api.transfer.Progress;
 import io.annulus.spi.backup.BackupSource;
 import io.annulus.spi.backup.ExportEnd;
+import io.annulus.spi.backup.ReceivedDeletes;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.nio.channels.Channels;
@@ -167,10 +168,15 @@ final class SliceExport {
                 next = page.next();
                 progress.at(keys, next.map(this::shareAt).orElse(1.0));
             }
-            ((ExportEnd) FileFormat.EXACT).end(out, (int) out.getChecksum().getValue(), task.received());
+            ((ExportEnd) FileFormat.EXACT).end(out, (int) out.getChecksum().getValue(), received());
             out.flush();
             channel.force(true);
         }
+    }
+
+    /** A gap may hide any delete. */
+    private Optional<ReceivedDeletes> received() {
+        return gaps.isEmpty() && !task.hiding().isQuorum() ? task.received() : Optional.of(ReceivedDeletes.NONE);
     }
 
     private Chunk<StoredRecord> read(Cursor cursor) throws InterruptedException {

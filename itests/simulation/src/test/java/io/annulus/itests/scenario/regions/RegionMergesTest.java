@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.annulus.api.Keyspace;
+import io.annulus.api.admin.FeatureLevel;
 import io.annulus.api.bulk.Cursor;
 import io.annulus.api.bulk.DataIdentity;
 import io.annulus.api.message.Verb;
@@ -89,19 +90,38 @@ class RegionMergesTest extends RegionExports {
     }
 
     @Test
-    void aSenderThatWasRestoredMergesItsOwnExport() throws Exception {
+    void theExportOfARestoredSenderIsMergedThereAndInAnUnrelatedCluster() throws Exception {
         west.put("theirs", "salt");
         export(west);
         east.await(east.annulus(1).truncate(east.keyspaceName()));
         merge(east);
         share(Direction.SEND);
         east.purge("gone");
+        SimulatedRegion unrelated = rings.region("unrelated", setup());
+        unrelated.put("own", "tea");
+        unrelated.purge("other");
         Files.delete(file());
         export(east);
 
         merge(east);
+        merge(unrelated);
 
-        assertEquals(Set.of("salt"), east.get("theirs"));
+        assertEquals(Set.of("salt"), unrelated.get("theirs"));
+    }
+
+    @Test
+    void theExportOfARegionThatWasDetachedBelowTheThirdLevelIsNotMergedIntoItsFormerSender() throws Exception {
+        SimulatedRegion north = rings.region("north", setup().featureLevel(FeatureLevel.SECOND));
+        rings.link(east, north, Direction.SEND);
+        east.put("gone", "tea");
+        east.put("kept", "milk");
+        north.catchUp(east);
+        east.detach(north);
+        north.detach(east);
+        east.purge("gone");
+        export(north);
+
+        assertRefused(east, () -> merge(east));
     }
 
     @Test
