@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -42,11 +43,11 @@ final class ExportAttempt implements FileFormat, Progress {
     private final Call call;
     private final Stage stage;
     private final boolean mayFail;
-    private final Runnable onBegin;
+    private final Consumer<Origin> onBegin;
     private final Supplier<Scan> scan;
     private boolean hasWarned;
 
-    ExportAttempt(Call call, boolean mayFail, Runnable onBegin, Supplier<Scan> scan) {
+    ExportAttempt(Call call, boolean mayFail, Consumer<Origin> onBegin, Supplier<Scan> scan) {
         this.call = call;
         this.stage = call.stage();
         this.mayFail = mayFail;
@@ -74,7 +75,7 @@ final class ExportAttempt implements FileFormat, Progress {
 
     @Override
     public void begin(OutputStream out, Origin origin) throws IOException {
-        onBegin.run();
+        onBegin.accept(origin);
         EXACT.begin(out, origin);
     }
 

@@ -24,6 +24,7 @@ import java.util.stream.Stream;
 final class ExportJob {
 
     /**
+     * @param millis as in the file, from which an import takes it
      * @param token the greatest fencing token at that time
      * @param isCertain false if the generation changed while the export identified it
      */
@@ -76,7 +77,7 @@ final class ExportJob {
         wasRefused = false;
         // An operator whose attempts keep failing asks for less.
         boolean acceptsMissing = ++attempts % 3 == 0;
-        ExportAttempt around = new ExportAttempt(call, mayFail, () -> begin(call), () -> start.scan());
+        ExportAttempt around = new ExportAttempt(call, mayFail, origin -> begin(call, origin), () -> start.scan());
         String what = "the " + (resumes ? "resumed" : "new") + " export of " + call.space() + " at " + call;
         long keys;
         try {
@@ -124,10 +125,10 @@ final class ExportJob {
         return Optional.of(new Finished(start, records));
     }
 
-    private void begin(Call call) {
+    private void begin(Call call, FileFormat.Origin origin) {
         start = new Start(
                 new Scan(call, "an export", registers),
-                call.node().node().clock().millis(),
+                origin.startMillis(),
                 leases.greatestToken(call.region()),
                 call.isCurrent());
     }

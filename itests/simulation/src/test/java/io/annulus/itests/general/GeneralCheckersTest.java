@@ -125,6 +125,12 @@ class GeneralCheckersTest {
 
     @Tag("thorough")
     @Test
+    void anExportThatBeginsUnderAClockThatIsAheadGrowsTooOldForAMerge() {
+        assertEquals(List.of(), GeneralRun.of(Plan.of(7_311_557), Seams.NONE).violations());
+    }
+
+    @Tag("thorough")
+    @Test
     void aZoneThatIsLostSoonAfterAShortPartitionIsMarkedDownInTime() {
         assertEquals(List.of(), GeneralRun.of(Plan.of(3_133_283), Seams.NONE).violations());
     }
