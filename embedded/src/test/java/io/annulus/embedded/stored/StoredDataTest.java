@@ -224,9 +224,7 @@ class StoredDataTest {
         expected.values().stream()
                 // Each replica drops an expired value at its own next compaction.
                 .filter(entry -> !entry.isExpiredAt(clock.wallMillis()))
-                .map(entry -> assertOwnersAgree(cluster.node(1).annulus(), entry))
-                .toList()
-                .forEach(SampleCluster::await);
+                .forEach(entry -> assertOwnersAgree(cluster.node(1).annulus(), entry));
         expected.values().stream()
                 .map(entry -> assertReads(cluster.keyspace(3, entry.keyspace()), entry))
                 .toList()
@@ -246,15 +244,20 @@ class StoredDataTest {
                         allowed.contains(value), () -> entry.name() + " reads as " + value + ", not " + allowed));
     }
 
-    private static CompletionStage<Void> assertOwnersAgree(Annulus annulus, Entry entry) {
-        return annulus.endpoints(entry.keyspace(), bytes(entry.key()), WAIT_MILLIS)
-                .thenAccept(replicas -> {
-                    List<String> held = replicas.stream()
+    /** A node that was idle for long may refuse reads before it reports that. Only a refusal is asked again, never a difference. */
+    private static void assertOwnersAgree(Annulus annulus, Entry entry) {
+        SampleCluster.awaitThat("no owner of " + entry.name() + " refuses", () -> {
+            List<ReplicaHolding> owners =
+                    await(annulus.endpoints(entry.keyspace(), bytes(entry.key()), WAIT_MILLIS)).stream()
                             .filter(replica -> replica.role() == ReplicaAnswer.Role.OWNER)
-                            .map(StoredDataTest::describe)
                             .toList();
-                    assertEquals(1, Set.copyOf(held).size(), () -> "the owners of " + entry.name() + " hold " + held);
-                });
+            if (owners.stream().anyMatch(owner -> owner.state() == ReplicaHolding.State.FAILED)) {
+                return false;
+            }
+            List<String> held = owners.stream().map(StoredDataTest::describe).toList();
+            assertEquals(1, Set.copyOf(held).size(), () -> "the owners of " + entry.name() + " hold " + held);
+            return true;
+        });
     }
 
     private static String describe(ReplicaHolding replica) {
