@@ -34,7 +34,7 @@ final class Decisions {
                     .map(Problem::kind)
                     .toList();
             if (kinds.contains("doubt")) {
-                acceptLoss(region, node, Repairs::acceptLoss, doubtsIn(region));
+                acceptLoss(region, node, Repairs::acceptLoss, doubtsIn(region), region.hasRebuiltLackingNode);
             }
             if (kinds.contains("unreadable")) {
                 giveUpUnreadable(region, node);
@@ -55,7 +55,7 @@ final class Decisions {
         ask(node, "lists the unreadable ranges", Repairs::unreadable)
                 .map(report ->
                         report.ranges().values().stream().flatMap(List::stream).toList())
-                .ifPresent(listed -> acceptLoss(region, node, Repairs::giveUpUnreadable, listed));
+                .ifPresent(listed -> acceptLoss(region, node, Repairs::giveUpUnreadable, listed, false));
     }
 
     private <T> Optional<T> ask(SimulatedAnnulus node, String what, BiConsumer<Repairs, Completion<T>> request) {
@@ -73,9 +73,9 @@ final class Decisions {
             Region region,
             SimulatedAnnulus node,
             BiConsumer<Repairs, Completion<DoubtReport>> command,
-            List<KeyspaceRange> known) {
-        // Rebuilding a node whose snapshot lacks arcs replaces an owner. That excuses no write.
-        if (region.losses == 0 && region.lackingArcs.isEmpty()) {
+            List<KeyspaceRange> known,
+            boolean hasOtherCause) {
+        if (region.losses == 0 && !hasOtherCause) {
             stage.violation("health", node.node() + " reports a range in doubt, but no data was lost");
         }
         List<KeyspaceRange> ranges = new ArrayList<>(known);

@@ -69,6 +69,9 @@ final class Region {
     /** The nodes that have reported arcs which their snapshot lacks, with the store id that they then took. */
     final Map<SimulatedAnnulus, Long> lackingArcs = new HashMap<>();
 
+    /** Whether the operator has begun to rebuild such a node. That replaces an owner, and so may put arcs in doubt, but excuses no write. */
+    boolean hasRebuiltLackingNode;
+
     /** The nodes that were restored alone, with the rings in the snapshots of that time. */
     final Map<SimulatedAnnulus, List<Ring>> restoredAlone = new HashMap<>();
 

@@ -114,6 +114,7 @@ final class RingWork {
     boolean bury(Region region, List<RingMember> members) {
         // An absent member cannot hear of its removal, and may go on acknowledging writes.
         for (RingMember member : members) {
+            region.hasRebuiltLackingNode |= region.lackingArcs.containsKey(region.node(member.node()));
             if (region.absent.filter(region.node(member.node())::equals).isPresent()) {
                 region.writtenOff.add(member.node().name());
                 region.lose(member.node().name());
