@@ -7,6 +7,7 @@ import io.annulus.api.bulk.Cursor;
 import io.annulus.api.bulk.StoredRecord;
 import io.annulus.api.cluster.NodeId;
 import io.annulus.spi.backup.ExportEnd;
+import io.annulus.spi.backup.ExportSource;
 import io.annulus.spi.backup.ReceivedDeletes;
 import io.annulus.spi.health.Blocking;
 import java.io.IOException;
@@ -40,6 +41,7 @@ public final class Export {
     private Optional<ReceivedDeletes> received = Optional.empty();
     private long keys;
     private boolean acceptsMissing;
+    private boolean mayLackWrites;
     private boolean hasMetDoubt;
     private boolean hasPlainRead;
     private boolean isResumable = true;
@@ -71,7 +73,7 @@ public final class Export {
 
     /**
      * As {@link #run}, but goes on if unreachable nodes, hints or a range in doubt could hide a write. It then says so in a note, and cannot be resumed.
-     * Every arc must still be readable.
+     * Such a file may also lack any delete; see {@link Import.Existing#MERGE}. Every arc must still be readable.
      */
     public static long runAcceptingMissing(Keyspace keyspace, Path file, FileFormat format, Progress progress)
             throws IOException, InterruptedException {
@@ -96,7 +98,7 @@ public final class Export {
                     partial.out(), new FileFormat.Origin(keyspace.settings().modeText(), work.startMillis));
             Set<NodeId> hiding = Retries.standIns(progress, keyspace, acceptsMissing);
             if (!hiding.isEmpty()) {
-                work.isResumable = false;
+                work.mayLackWrites = true;
                 progress.note("The file may lack writes, because nodes " + hiding
                         + " do not reply or their hints are not delivered.");
             }
@@ -109,10 +111,15 @@ public final class Export {
     private void awaitDeletes() throws InterruptedException {
         if (format instanceof ExportEnd) {
             received = Retries.deletes(progress, keyspace);
-            ReceivedDeletes deletes = received.orElse(ReceivedDeletes.ALL);
-            if (deletes.linkedMillis() != Long.MAX_VALUE) {
+            ReceivedDeletes deletes = received.orElse(ReceivedDeletes.ALL).assuming(false);
+            if (deletes.linkedMillis() != Long.MAX_VALUE
+                    && keyspace.records() instanceof ExportSource source
+                    && source.isReceived()) {
                 progress.note(
-                        "The file may lack writes and deletes of another region, so a later merge may be refused. kv:regions shows which link is paused, down or behind. Export again when it has caught up.");
+                        "The file may lack writes and deletes of another region, or a member is or was just down, so a later merge may be refused. Export again when kv:regions shows that the links have caught up, and kv:status that all members are up.");
+            } else if (deletes.linkedMillis() == 0) {
+                progress.note(
+                        "A member is or was just down for an unknown time, so a merge of the file may be refused. An empty keyspace takes it. For a merge, export again a quarter of an hour after kv:status shows all members up.");
             } else if (deletes.separatedMillis() != Long.MAX_VALUE) {
                 progress.note(
                         "The keyspace has not caught up with a region since a detachment or a restore, so a merge may be refused in another keyspace, or here after a change of the links. An empty keyspace takes the file.");
@@ -202,13 +209,13 @@ public final class Export {
                     .count();
             sample.add(page.items());
             next = page.next();
-            if (isResumable && next.isPresent() && checkpoint.step()) {
+            if (isResumable && !mayLackWrites && next.isPresent() && checkpoint.step()) {
                 save(partial, next.get());
             }
             progress.at(keys, next.map(Cursor::position).orElse(1.0));
         }
         if (format instanceof ExportEnd exact) {
-            exact.end(partial.out(), partial.checksum(), received);
+            exact.end(partial.out(), partial.checksum(), mayLackWrites ? Optional.of(ReceivedDeletes.NONE) : received);
         } else {
             format.end(partial.out(), partial.checksum());
         }
@@ -245,7 +252,7 @@ public final class Export {
             progress.note("The file may lack writes, because a range is in doubt. See kv:repair --doubts.");
         }
         hasMetDoubt = true;
-        isResumable = false;
+        mayLackWrites = true;
     }
 
     private void save(PartialFile partial, Cursor next) throws IOException {

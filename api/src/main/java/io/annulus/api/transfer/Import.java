@@ -34,8 +34,8 @@ public final class Import {
         REFUSE,
         /**
          * Keep later writes and deletes. It needs an exact export that is younger than the tombstone retention, and a keyspace that is not linearizable.
-         * An export whose region had not caught up is refused once the keyspace may have purged a delete that it lacks.
-         * A keyspace with other regions assumes that of a file that does not say, such as one of an earlier release.
+         * An export that may lack earlier deletes, of another region or of a member that was down, is refused once the keyspace may have purged one.
+         * A keyspace that has or had other regions assumes that of a file that does not say, such as one of an earlier release.
          */
         MERGE,
         /** The same with an export of any age, although keys that were deleted and purged since then come back. */
@@ -70,7 +70,7 @@ public final class Import {
     private final Optional<ListedSlice> listed;
     private final List<String> notes = new ArrayList<>();
     private Optional<FileFormat.Origin> origin;
-    private Optional<ReceivedDeletes> received;
+    private ReceivedDeletes received;
     private long records;
     private long keys;
     private boolean joins;
@@ -214,11 +214,11 @@ public final class Import {
                 expired += record.values().size() - live.values().size();
             }
             notes.addAll(source.notes());
-            received = ExactFormat.received(source);
+            received = ExactFormat.received(source).orElse(ReceivedDeletes.UNKNOWN);
         }
         listed.ifPresent(slice -> {
             origin = origin.map(own -> new FileFormat.Origin(own.mode(), slice.startMillis()));
-            received = slice.received();
+            received = slice.received().orElse(ReceivedDeletes.UNKNOWN);
         });
         if (leases > 0) {
             notes.add("Left out " + leases + " leases.");
@@ -347,15 +347,14 @@ public final class Import {
                 || !(keyspace.records() instanceof ImportTarget target)) {
             return false;
         }
-        ReceivedDeletes deletes =
-                received.orElseGet(() -> target.distrustsSilentFiles() ? ReceivedDeletes.NONE : ReceivedDeletes.ALL);
-        return deletes.earliestMillis() != Long.MAX_VALUE
-                && Blocking.await(target.hasPurgedBeyond(deletes, isAnnounced));
+        return received.earliestMillis() != Long.MAX_VALUE
+                && Blocking.await(target.hasPurgedBeyond(received, isAnnounced));
     }
 
     private String whyDeletesLack() {
-        return (received.isPresent()
-                        ? "The file's region had not caught up with another one, or its backup has gaps. Deletes that it lacks may have been purged,"
+        return (received.isKnown() || received.linkedMillis() != Long.MAX_VALUE
+                        ? "The file may lack deletes: a member was down, its region had not caught up with another one, it needed --accept-missing,"
+                                + " or its backup has gaps. This keyspace may have purged such deletes,"
                         : "The file does not say which deletes of other regions it has, and this keyspace may have purged some,")
                 + " so a merge could bring deleted keys back. "
                 + (listed.isPresent() ? "Use kv:backup restore" : "Import into an empty keyspace")

@@ -1,6 +1,5 @@
 package io.annulus.spi.backup;
 
-import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /** Implemented by a node's {@code Records}, so that links to other regions know the age of imported records. */
@@ -14,10 +13,7 @@ public interface ImportTarget {
      * @param received what the export got from {@link ExportSource#awaitDeletes}
      * @return whether it is so old that it counts as {@link RestoredData}
      */
-    CompletionStage<Boolean> announceImport(long exportMillis, Optional<ReceivedDeletes> received);
-
-    /** Whether a file that does not say which deletes it has may be of one of the keyspace's other regions. Does not block; any thread. */
-    boolean distrustsSilentFiles();
+    CompletionStage<Boolean> announceImport(long exportMillis, ReceivedDeletes received);
 
     /**
      * Whether the keyspace may have purged a delete that an export lacks. Fails on a node that may have missed a purge. Does not block; any thread.

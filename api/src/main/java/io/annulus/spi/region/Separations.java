@@ -28,7 +28,18 @@ public final class Separations {
     /** Begins the names {@code empty/KEYSPACE}, which record the last wall time at which a link was added while the keyspace was empty. */
     public static final String EMPTY = "empty/";
 
+    /** Begins the names {@code first-reports/KEYSPACE}, which outlast the links of a keyspace. */
+    public static final String FIRST_REPORTS = "first-reports/";
+
     private Separations() {}
+
+    /** A link that only sent, and that an earlier release both added and removed, may have left no trace. */
+    public static boolean wasEverLinked(AgreedValues agreed, String keyspace) {
+        return !new Links(agreed).of(keyspace).isEmpty()
+                || agreed.get(FIRST_REPORTS + keyspace).isPresent()
+                || agreed.get(EMPTY + keyspace).isPresent()
+                || wasDetached(agreed, keyspace);
+    }
 
     /** When a keyspace was last known to be empty, even if older data was restored afterwards; or 0. */
     public static long emptiedMillis(AgreedValues agreed, String keyspace) {

@@ -138,6 +138,7 @@ final class RequestPath {
     final InheritedHints inherited;
     final PurgeHorizon horizon;
     final PurgedTimes purged;
+    private final ExportHistory exports;
     final Forgetter forgetter;
     private final HintedHandoff handoff;
     private final CatchUp catchUp;
@@ -175,6 +176,7 @@ final class RequestPath {
         horizon = new PurgeHorizon(node, storage.system(), retention);
         purged = new PurgedTimes(node, storage.system(), retention);
         age = new DirectoryAge(node, storage.system(), versioning, retention, new PastPurges(node, horizon, purged));
+        exports = new ExportHistory(node, purged, retention, age.aliveMillis());
         inherited = new InheritedHints(storage.system());
         intake = new Intake(versioning, storage.system(), runtime.time(), this::resolve);
         changes = new ChangeLog(runtime.loop(), storage, config.feedBytes());
@@ -256,7 +258,7 @@ final class RequestPath {
                         new RecordParts(
                                 annulus.hintWaits()::awaitStandIns,
                                 purged,
-                                new ExportHistory(node, purged),
+                                exports,
                                 new ImportHistory(node, environment.rings(), purged, agreedRetention.retention()),
                                 environment.storage()::space)),
                 new Notifications(keys, environment.versioning(), subscriptions),
@@ -420,6 +422,7 @@ final class RequestPath {
         operations.readForIds();
         clients.measure();
         leaveReport.tick();
+        exports.observeMembers();
         cutoffs.tick();
         maintenance.refresh();
         handoff.held().refresh();

@@ -285,7 +285,7 @@ final class DrivenKeyspace implements Keyspace, MapObserver.Source {
 
     private final class DrivenRecords implements Records, ExportSource, ImportTarget {
         @Override
-        public CompletionStage<Boolean> announceImport(long exportMillis, Optional<ReceivedDeletes> received) {
+        public CompletionStage<Boolean> announceImport(long exportMillis, ReceivedDeletes received) {
             return asking(real -> ((ImportTarget) real.records()).announceImport(exportMillis, received));
         }
 
@@ -295,17 +295,12 @@ final class DrivenKeyspace implements Keyspace, MapObserver.Source {
         }
 
         @Override
-        public boolean distrustsSilentFiles() {
-            return whileUp(real -> ((ImportTarget) real.records()).distrustsSilentFiles());
+        public boolean isReceived() {
+            return whileUp(real -> ((ExportSource) real.records()).isReceived());
         }
 
         @Override
-        public boolean mayLackDeletes() {
-            return whileUp(real -> ((ExportSource) real.records()).mayLackDeletes());
-        }
-
-        @Override
-        public CompletionStage<Optional<ReceivedDeletes>> awaitDeletes(boolean waits) {
+        public CompletionStage<ReceivedDeletes> awaitDeletes(boolean waits) {
             return asking(real -> ((ExportSource) real.records()).awaitDeletes(waits));
         }
 

@@ -4,6 +4,7 @@ import io.annulus.regions.message.Request;
 import io.annulus.regions.message.Utf8;
 import io.annulus.spi.region.Links;
 import io.annulus.spi.region.Links.Link;
+import io.annulus.spi.region.Separations;
 import io.annulus.spi.ring.AgreedValues;
 import java.util.Arrays;
 import java.util.List;
@@ -18,10 +19,11 @@ import java.util.TreeMap;
  * <p>Agreed value {@code first-reports/KEYSPACE}, separated by spaces: the {@linkplain LinkChanges#emptinessId id of the emptiness}, and for each
  * region {@code REGION=awaited}, or {@code REGION=MILLIS:VERSION} with its time of purge and the {@linkplain #versionOf version of its link}.
  * {@code *=0:0} says that records may have been exchanged without a report, so that none is awaited for this emptiness. A missing report counts as
- * {@code 0:0}, which covers no purge.
+ * {@code 0:0}, which covers no purge. The value {@code none} says only that the keyspace has been linked.
  */
 public final class FirstReports {
-    private static final String PREFIX = "first-reports/";
+    private static final String PREFIX = Separations.FIRST_REPORTS;
+    private static final String NONE = "none";
     private static final String AWAITED = "awaited";
     private static final String OTHERS = "*";
     private static final String UNKNOWN = "0:0";
@@ -56,6 +58,13 @@ public final class FirstReports {
             links.of(keyspace).forEach(link -> reports.putIfAbsent(link.region(), AWAITED));
         }
         return with(added, keyspace, reports);
+    }
+
+    /** Leaves a trace of a link that was added without reports; see {@link Separations#wasEverLinked}. A full ring must still be able to detach. */
+    static AgreedValues detached(AgreedValues agreed, String keyspace) {
+        return agreed.get(PREFIX + keyspace).isPresent() || agreed.all().size() >= MOST_VALUES
+                ? agreed
+                : agreed.with(PREFIX + keyspace, NONE);
     }
 
     /** An earlier release adds links without reports, and so does a ring without room. */

@@ -242,7 +242,8 @@ public final class LinkChanges {
         for (String keyspace : link.settings().keyspaces()) {
             String name = link.region() + "/" + keyspace;
             if (!kept.contains(keyspace)) {
-                agreed = agreed.without(OLD_DATA + name)
+                agreed = FirstReports.detached(agreed, keyspace)
+                        .without(OLD_DATA + name)
                         .without(RECHECKED + name)
                         .without(SenderHistories.nameOf(link.region(), keyspace));
                 agreed = featureLevel < FeatureLevel.THIRD

@@ -67,6 +67,16 @@ class FirstReportsTest {
     }
 
     @Test
+    void theTraceOfADetachedLinkCountsAsNoReport() {
+        AgreedValues traced = EMPTIED.with("first-reports/carts", "none");
+
+        assertEquals(traced, FirstReports.detached(EMPTIED, "carts"));
+        assertEquals(FROZEN, FirstReports.detached(FROZEN, "carts"));
+        assertEquals(addedAfterDetachment(EMPTIED), addedAfterDetachment(traced));
+        assertTrue(FirstReports.mayHavePurgedAlone(traced, "east", "carts", 1000, 9));
+    }
+
+    @Test
     void nothingIsAwaitedWithoutAnEmptinessOrInAFullRing() {
         SortedMap<String, String> all = new TreeMap<>(EMPTIED.all());
         while (all.size() < AgreedValues.MOST) {

@@ -143,7 +143,7 @@ public final class KeyspaceRecords implements Records, OnDisk, LossHistory, Expo
     }
 
     @Override
-    public CompletionStage<Boolean> announceImport(long exportMillis, Optional<ReceivedDeletes> received) {
+    public CompletionStage<Boolean> announceImport(long exportMillis, ReceivedDeletes received) {
         return caller.run(Operation.GET, 0, 0, (keyspace, leftMillis, done) -> parts.imports()
                 .announce(keyspace, exportMillis, received, done));
     }
@@ -155,17 +155,12 @@ public final class KeyspaceRecords implements Records, OnDisk, LossHistory, Expo
     }
 
     @Override
-    public boolean distrustsSilentFiles() {
-        return parts.exports().distrustsSilentFiles(caller.settings().name());
+    public boolean isReceived() {
+        return parts.exports().isReceived(caller.settings().name());
     }
 
     @Override
-    public boolean mayLackDeletes() {
-        return parts.exports().mayLackDeletes(caller.settings().name());
-    }
-
-    @Override
-    public CompletionStage<Optional<ReceivedDeletes>> awaitDeletes(boolean waits) {
+    public CompletionStage<ReceivedDeletes> awaitDeletes(boolean waits) {
         return caller.run(Operation.GET, 0, ExportHistory.MOST_MILLIS, (keyspace, leftMillis, done) -> parts.exports()
                 .awaitDeletes(keyspace, waits, done::onResult));
     }

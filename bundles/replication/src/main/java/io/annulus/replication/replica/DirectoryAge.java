@@ -206,6 +206,11 @@ public final class DirectoryAge {
                 : List.of();
     }
 
+    /** The wall time at which the directory was last known to be in use. Ask before {@link #start}. */
+    public long aliveMillis() {
+        return aliveMillis;
+    }
+
     /** Whether the directory was last known to be in use more than a minute ago. Ask before {@link #start}. */
     boolean mayHaveBeenAway() {
         return nowMillis() - aliveMillis > AWAY_MILLIS;

@@ -1,10 +1,11 @@
 package io.annulus.replication.tombstone;
 
 import io.annulus.api.bulk.Cursor;
-import io.annulus.api.ring.Ring;
+import io.annulus.api.ring.RingMember;
 import io.annulus.api.runtime.Completion;
 import io.annulus.replication.context.KeyspaceState;
 import io.annulus.replication.context.NodeContext;
+import io.annulus.replication.context.Retention;
 import io.annulus.spi.backup.ExportSource;
 import io.annulus.spi.backup.ReceivedDeletes;
 import io.annulus.spi.region.Links;
@@ -12,18 +13,32 @@ import io.annulus.spi.region.Separations;
 import io.annulus.spi.ring.AgreedValues;
 import io.annulus.spi.ring.Generation;
 import java.util.List;
-import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import java.util.stream.Collectors;
 
-/** Finds out how far the deletes of other regions have arrived when an export begins; see {@link ExportSource}. */
-public record ExportHistory(NodeContext node, PurgedTimes purged) {
+/** Finds out how far the deletes of other regions and of absent members have arrived when an export begins; see {@link ExportSource}. */
+public final class ExportHistory {
     private static final int WAIT_MILLIS = 10_000;
 
     /** The wait, and a reading of the time of purge. */
     public static final int MOST_MILLIS = 2 * WAIT_MILLIS;
+
+    private final NodeContext node;
+    private final PurgedTimes purged;
+    private final Retention retention;
+    private final HiddenDeletes hidden;
+
+    /** @param stoppedMillis the wall time at which this node's previous run ended */
+    public ExportHistory(NodeContext node, PurgedTimes purged, Retention retention, long stoppedMillis) {
+        this.node = node;
+        this.purged = purged;
+        this.retention = retention;
+        hidden = new HiddenDeletes(node.self(), stoppedMillis);
+    }
 
     /** The regions from which a keyspace receives, or with which it has not caught up since it did. */
     static SortedSet<String> senders(AgreedValues agreed, String keyspace) {
@@ -39,45 +54,56 @@ public record ExportHistory(NodeContext node, PurgedTimes purged) {
         return generation.id(generation.wireName(keyspace) + " " + String.join(",", senders(agreed, keyspace)));
     }
 
-    /** Restored data without senders may never have been linked, so its time must not lead to a refusal. */
-    private static boolean writesSilentFiles(AgreedValues agreed, String keyspace) {
+    /** Such data may never have been linked, so its time of separation must not lead to a refusal. */
+    static boolean isRestoredWithoutSenders(AgreedValues agreed, String keyspace) {
         return senders(agreed, keyspace).isEmpty() && Separations.earliestMillis(agreed, keyspace) != Long.MAX_VALUE;
     }
 
-    /** Any thread. A keyspace whose own files do not say what they lack must take such files. */
-    public boolean distrustsSilentFiles(String keyspace) {
-        return node.ring()
-                .current()
-                .map(Ring::agreed)
-                .map(agreed -> !senders(agreed, keyspace).isEmpty()
-                        || !new Links(agreed).of(keyspace).isEmpty() && !writesSilentFiles(agreed, keyspace))
-                .orElse(true);
+    /** Whether another region has or had the keyspace. */
+    static boolean hasRegions(AgreedValues agreed, String keyspace) {
+        return !senders(agreed, keyspace).isEmpty() || Separations.wasEverLinked(agreed, keyspace);
     }
 
     /** Any thread. */
-    public boolean mayLackDeletes(String keyspace) {
-        return node.ring()
-                .current()
-                .map(ring -> !senders(ring.agreed(), keyspace).isEmpty()
-                        || Separations.earliestMillis(ring.agreed(), keyspace) != Long.MAX_VALUE)
-                .orElse(true);
+    public boolean isReceived(String keyspace) {
+        return !new Links(AgreedValues.of(node.ring().state()))
+                .senders(keyspace)
+                .isEmpty();
+    }
+
+    /** Call it on the event loop, at least once a second. */
+    public void observeMembers() {
+        if (node.ring().current().isPresent()) {
+            hidden.observe(
+                    node.ring().members().stream()
+                            .filter(member -> !node.isReachable(member))
+                            .map(RingMember::node)
+                            .collect(Collectors.toSet()),
+                    node.time().millis(),
+                    TimeUnit.NANOSECONDS.toMillis(node.now()),
+                    retention.quietMillis());
+        }
     }
 
     /** Event loop only. */
-    public void awaitDeletes(KeyspaceState keyspace, boolean waits, Consumer<Optional<ReceivedDeletes>> receiver) {
+    public void awaitDeletes(KeyspaceState keyspace, boolean waits, Consumer<ReceivedDeletes> receiver) {
         // Fails as any operation does on a node without a ring.
         node.ring().place(keyspace, Cursor.start().first());
         AgreedValues agreed = node.ring().agreed();
-        long separatedMillis = Separations.earliestMillis(agreed, keyspace.name());
-        long sourceId = sourceId(agreed, keyspace.name());
-        if (writesSilentFiles(agreed, keyspace.name())) {
-            receiver.accept(Optional.empty());
-            return;
-        }
+        String name = keyspace.name();
+        long separatedMillis = isRestoredWithoutSenders(agreed, name)
+                ? ReceivedDeletes.UNKNOWN_MILLIS
+                : Separations.earliestMillis(agreed, name);
+        long sourceId = hasRegions(agreed, name) ? sourceId(agreed, name) : 0;
+        observeMembers();
+        long hiddenMillis = node.ring().members().size() == 1
+                ? Long.MAX_VALUE
+                : hidden.sinceMillis(node.time().millis(), retention.quietMillis());
         awaitSenders(
                 keyspace,
                 waits,
-                millis -> receiver.accept(Optional.of(new ReceivedDeletes(millis, separatedMillis, sourceId))));
+                millis -> receiver.accept(
+                        new ReceivedDeletes(Math.min(millis, hiddenMillis), separatedMillis, sourceId)));
     }
 
     /** Without catching up, the time of purge counts: a purge of any delete that arrives later exceeds it. An outdated reading is only lower. */

@@ -16,7 +16,6 @@ import io.annulus.spi.region.PurgedTime;
 import io.annulus.spi.region.Separations;
 import io.annulus.spi.ring.AgreedValues;
 import io.annulus.spi.ring.Generation;
-import java.util.Optional;
 
 /**
  * Corrects what a ring tells other regions about a keyspace that takes an exact export. The records may be older than the last time at which it was empty
@@ -26,7 +25,7 @@ public record ImportHistory(NodeContext node, RingService rings, PurgedTimes pur
 
     /** See {@link io.annulus.spi.backup.ImportTarget#announceImport}. */
     public void announce(
-            KeyspaceState keyspace, long exportMillis, Optional<ReceivedDeletes> received, Completion<Boolean> done) {
+            KeyspaceState keyspace, long exportMillis, ReceivedDeletes received, Completion<Boolean> done) {
         // A linearizable keyspace takes the values as new writes.
         if (keyspace.hasAcceptors() || node.ring().featureLevel() < FeatureLevel.THIRD) {
             done.onResult(false);
@@ -46,7 +45,12 @@ public record ImportHistory(NodeContext node, RingService rings, PurgedTimes pur
 
     /** See {@link io.annulus.spi.backup.ImportTarget#hasPurgedBeyond}. A node that was cut off may have missed a purge, or the end of a separation. */
     public void hasPurgedBeyond(
-            KeyspaceState keyspace, ReceivedDeletes received, boolean isAnnounced, Completion<Boolean> done) {
+            KeyspaceState keyspace, ReceivedDeletes recorded, boolean isAnnounced, Completion<Boolean> done) {
+        ReceivedDeletes received = recorded.assuming(mayBeOfAnotherRegion(keyspace.name(), recorded));
+        if (received.earliestMillis() == Long.MAX_VALUE) {
+            done.onResult(false);
+            return;
+        }
         purged.confirm(isKnown -> {
             if (isKnown && !node.isCutOff()) {
                 done.onResult(isPurgedBeyond(keyspace, received, isAnnounced));
@@ -57,6 +61,14 @@ public record ImportHistory(NodeContext node, RingService rings, PurgedTimes pur
                         Receipt.none(0)));
             }
         });
+    }
+
+    /** For a file that does not say which deletes it has. */
+    private boolean mayBeOfAnotherRegion(String keyspace, ReceivedDeletes received) {
+        AgreedValues agreed = node.ring().agreed();
+        boolean isOwn = ExportHistory.isRestoredWithoutSenders(agreed, keyspace)
+                && received.sourceId() == ExportHistory.sourceId(agreed, keyspace);
+        return node.ring().current().isEmpty() || ExportHistory.hasRegions(agreed, keyspace) && !isOwn;
     }
 
     /**
@@ -84,13 +96,10 @@ public record ImportHistory(NodeContext node, RingService rings, PurgedTimes pur
     }
 
     /** A file that does not say may lack any delete. A keyspace that gets its first sender later is checked then, because it holds data. */
-    private long receivedMillis(KeyspaceState keyspace, Optional<ReceivedDeletes> received) {
-        return received.map(ReceivedDeletes::earliestMillis)
-                .orElse(
-                        ExportHistory.senders(node.ring().agreed(), keyspace.name())
-                                        .isEmpty()
-                                ? Long.MAX_VALUE
-                                : 0);
+    private long receivedMillis(KeyspaceState keyspace, ReceivedDeletes received) {
+        return received.assuming(!ExportHistory.senders(node.ring().agreed(), keyspace.name())
+                        .isEmpty())
+                .earliestMillis();
     }
 
     private void recordIfOld(KeyspaceState keyspace, long exportMillis, long receivedMillis, Completion<Boolean> done) {

@@ -2,6 +2,7 @@ package io.annulus.itests.general;
 
 import static io.annulus.itests.general.BackupRing.assertHas;
 import static io.annulus.itests.general.BackupRing.hourly;
+import static io.annulus.rig.sim.TestData.bytes;
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -9,8 +10,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import io.annulus.api.Keyspace;
 import io.annulus.api.KeyspaceMode;
 import io.annulus.api.KeyspaceSettings;
+import io.annulus.api.WriteOptions;
+import io.annulus.api.WriteResult;
 import io.annulus.api.region.LinkStatus;
 import io.annulus.api.region.RegionLink;
+import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.transfer.FileFormat;
 import io.annulus.api.transfer.Import;
 import io.annulus.replication.TombstoneConfig;
@@ -232,6 +236,25 @@ class RegionBackupsTest {
         west.start(4, 5);
 
         assertHas(backups.refusal(1, () -> mergeSlices(elsewhere, west)), "its backup has gaps");
+    }
+
+    @Test
+    void aSliceIsNotMergedAfterThePurgeOfADeleteThatOnlyAnAbsentOwnerHad() {
+        nodes = 3;
+        periods = LONG_PERIODS;
+        SimulatedRegion west = withBackups("west");
+        WriteResult put = west.put(1, "gone", "tea", WriteOptions.all());
+        Cancellable isolation = west.isolate(3);
+        west.await(west.keyspace(3).delete(bytes("gone"), WriteOptions.acks(1).withContext(put.context())));
+        rings.seconds(130);
+        west.put("kept", "milk");
+        Path backup = backups.create(1).path();
+        isolation.cancel();
+        west.until("the purge", () -> west.hasPurged("gone"));
+
+        assertAll(
+                () -> assertHas(backups.refusal(1, () -> mergeSlices(backup, west)), "a member was down"),
+                () -> assertEquals(Set.of(), west.get("gone")));
     }
 
     @Test

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * @param generation the epoch of the keyspace's generation
  * @param claim names the folder to write
  * @param hiding a quorum of them is one gap of the whole keyspace. The arcs are then judged by their owners, and the task has no need of the names
- * @param received the deletes of other regions that had arrived before the first slice was read
+ * @param received the deletes that had arrived before the first slice was read
  */
 record ExportTask(
         String keyspace,

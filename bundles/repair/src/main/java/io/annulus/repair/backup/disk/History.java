@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 /**
  * Which deletes the slices of a keyspace may lack. As text it is the values of its components, separated by spaces.
  *
- * @param received those of other regions that had arrived before the first slice was read, if that is known
+ * @param received those that had arrived before the first slice was read, if that is known
  */
 record History(PurgeHistory purges, Optional<ReceivedDeletes> received) {
     static History parse(String text) {

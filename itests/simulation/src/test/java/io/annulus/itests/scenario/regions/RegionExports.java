@@ -1,6 +1,10 @@
 package io.annulus.itests.scenario.regions;
 
+import static io.annulus.itests.scenario.regions.Carts.assertHas;
 import static io.annulus.itests.scenario.regions.Carts.carts;
+import static org.junit.jupiter.api.Assertions.assertAll;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.annulus.api.Keyspace;
 import io.annulus.api.bulk.Records;
@@ -21,9 +25,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two regions, and the file through which a test exports and merges their keyspace. */
@@ -110,6 +116,12 @@ abstract class RegionExports {
                 FileFormat.EXACT,
                 Import.Existing.MERGE,
                 Progress.NONE);
+    }
+
+    static void assertRefused(SimulatedRegion target, String reason, Executable merge) {
+        assertAll(
+                () -> assertHas(assertThrows(IllegalStateException.class, merge).getMessage(), reason),
+                () -> assertEquals(Set.of(), target.get("gone")));
     }
 
     Path file() {

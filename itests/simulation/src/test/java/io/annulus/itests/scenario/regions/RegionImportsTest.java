@@ -12,7 +12,6 @@ import io.annulus.spi.backup.ReceivedDeletes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -91,7 +90,7 @@ class RegionImportsTest extends RegionExports {
         east.purge("gone");
         export(east);
         west.await(((ImportTarget) west.keyspace(1).records())
-                .announceImport(west.node(1).clock().millis(), Optional.of(ReceivedDeletes.ALL)));
+                .announceImport(west.node(1).clock().millis(), ReceivedDeletes.ALL));
         rings.link(east, west, Direction.SEND);
         rings.seconds(10);
         assertEquals(Set.of(), west.get("kept"));

@@ -1,7 +1,6 @@
 package io.annulus.itests.scenario.regions;
 
 import static io.annulus.itests.scenario.regions.Carts.assertHas;
-import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -47,36 +46,6 @@ class RegionMergesTest extends RegionExports {
         assertRefused(target, () -> merge(target));
     }
 
-    @ParameterizedTest
-    @CsvSource({"SEND, false", "SEND, true", "BOTH, false", "BOTH, true"})
-    void aLinkedKeyspaceThatHasPurgedRefusesAFileThatDoesNotSayWhatItLacks(Direction direction, boolean intoEast)
-            throws Exception {
-        exportWithoutADelete(direction);
-        forgetDeletes();
-        SimulatedRegion target = intoEast ? east : west;
-        target.put("kept", "milk");
-
-        assertRefused(target, "does not say which deletes", () -> merge(target));
-    }
-
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void suchAFileIsMergedWithoutALinkOrWithoutAPurge(boolean isLinked) throws Exception {
-        east.put("kept", "milk");
-        if (isLinked) {
-            rings.link(east, west, Direction.SEND);
-        } else {
-            east.purge("gone");
-        }
-        west.put("theirs", "salt");
-        export(west);
-        forgetDeletes();
-
-        merge(east);
-
-        assertEquals(Set.of("salt"), east.get("theirs"));
-    }
-
     @Test
     void aSlicedExportSaysWhatItLacks() throws Exception {
         deleteBehindACut(Direction.BOTH);
@@ -87,26 +56,6 @@ class RegionMergesTest extends RegionExports {
         west.put("kept", "milk");
 
         assertRefused(west, () -> merge(west));
-    }
-
-    @Test
-    void theExportOfARestoredSenderIsMergedThereAndInAnUnrelatedCluster() throws Exception {
-        west.put("theirs", "salt");
-        export(west);
-        east.await(east.annulus(1).truncate(east.keyspaceName()));
-        merge(east);
-        share(Direction.SEND);
-        east.purge("gone");
-        SimulatedRegion unrelated = rings.region("unrelated", setup());
-        unrelated.put("own", "tea");
-        unrelated.purge("other");
-        Files.delete(file());
-        export(east);
-
-        merge(east);
-        merge(unrelated);
-
-        assertEquals(Set.of("salt"), unrelated.get("theirs"));
     }
 
     @Test
@@ -345,11 +294,5 @@ class RegionMergesTest extends RegionExports {
 
     private static void assertRefused(SimulatedRegion target, Executable merge) {
         assertRefused(target, "had not caught up", merge);
-    }
-
-    private static void assertRefused(SimulatedRegion target, String reason, Executable merge) {
-        assertAll(
-                () -> assertHas(assertThrows(IllegalStateException.class, merge).getMessage(), reason),
-                () -> assertEquals(Set.of(), target.get("gone")));
     }
 }
