@@ -119,7 +119,7 @@ public final class Export {
                         "The file may lack writes and deletes of another region, or a member is or was just down, so a later merge may be refused. Export again when kv:regions shows that the links have caught up, and kv:status that all members are up.");
             } else if (deletes.linkedMillis() == 0) {
                 progress.note(
-                        "A member is or was just down for an unknown time, so a merge of the file may be refused. An empty keyspace takes it. For a merge, export again a quarter of an hour after kv:status shows all members up.");
+                        "A member is or was just down for an unknown time, so a merge of the file may be refused. An empty keyspace takes it. For a merge, export on a node that has not restarted since, or a quarter of an hour after kv:status shows all members up.");
             } else if (deletes.separatedMillis() != Long.MAX_VALUE) {
                 progress.note(
                         "The keyspace has not caught up with a region since a detachment or a restore, so a merge may be refused in another keyspace, or here after a change of the links. An empty keyspace takes the file.");

@@ -354,10 +354,12 @@ public final class Import {
     private String whyDeletesLack() {
         return (received.isKnown() || received.linkedMillis() != Long.MAX_VALUE
                         ? "The file may lack deletes: a member was down, its region had not caught up with another one, it needed --accept-missing,"
-                                + " or its backup has gaps. This keyspace may have purged such deletes,"
+                                + " or its backup has gaps. This keyspace, or the source of an earlier import, may have purged such deletes,"
                         : "The file does not say which deletes of other regions it has, and this keyspace may have purged some,")
                 + " so a merge could bring deleted keys back. "
-                + (listed.isPresent() ? "Use kv:backup restore" : "Import into an empty keyspace")
+                + (listed.isPresent()
+                        ? "Use kv:backup restore, which fills the keyspace of the same name"
+                        : "Import into an empty keyspace")
                 + ", or choose merge-any-age.";
     }
 

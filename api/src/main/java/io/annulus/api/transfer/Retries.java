@@ -72,7 +72,7 @@ final class Retries {
                 throw new UnavailableException(
                         "The export could miss acknowledged writes, because nodes " + hiding
                                 + " do not reply or their hints are not delivered."
-                                + " Start them and run kv:hints --wait, or use kv:export --accept-missing (Export.runAcceptingMissing).",
+                                + " Start them and run kv:hints --wait, or use kv:export --accept-missing (Export.runAcceptingMissing), which still needs a read quorum of every arc.",
                         Receipt.none(0));
             }
             return hiding;

@@ -28,7 +28,7 @@ final class Wipes {
         out.println(result);
         if (!behind.isEmpty()) {
             out.println(
-                    "These members have not confirmed it. They delete their data when they are back, including what they take until then:  "
+                    "These members have not confirmed it. They delete their data when they are back, including the writes that they acknowledge until then: "
                             + Words.names(behind) + ".");
         }
     }
