@@ -10,6 +10,7 @@ import io.annulus.api.bulk.Cursor;
 import io.annulus.api.bulk.Records;
 import io.annulus.api.bulk.StoredRecord;
 import io.annulus.spi.backup.ImportTarget;
+import io.annulus.spi.backup.ImportTarget.Hazard;
 import io.annulus.spi.backup.ReceivedDeletes;
 import io.annulus.spi.consensus.LeaseKeys;
 import io.annulus.spi.health.Blocking;
@@ -34,7 +35,7 @@ public final class Import {
         REFUSE,
         /**
          * Keep later writes and deletes. It needs an exact export that is younger than the tombstone retention, and a keyspace that is not linearizable.
-         * An export that may lack earlier deletes, of another region or of a member that was down, is refused once the keyspace may have purged one.
+         * An export that may lack earlier deletes, of another region or of a member that was down or removed, is refused once the keyspace may have purged one.
          * A keyspace that has or had other regions assumes that of a file that does not say, such as one of an earlier release.
          */
         MERGE,
@@ -333,8 +334,9 @@ public final class Import {
                             + retention.toHours()
                             + " hours, so a merge could bring deleted keys back. Import into an empty keyspace, or choose merge-any-age.");
         }
-        if (Retries.call(progress, () -> lacksPurgedDeletes(false))) {
-            throw notAdmitted(whyDeletesLack()
+        Optional<Hazard> hazard = Retries.call(progress, () -> hazardOfMerge(false));
+        if (hazard.isPresent()) {
+            throw notAdmitted(explain(hazard.get())
                     + (checkpoint.load(4).isPresent()
                             ? " To continue the interrupted import of this file, use --resume."
                             : ""));
@@ -342,20 +344,28 @@ public final class Import {
     }
 
     /** Only a merge is as old as its export. A purge is announced well before it removes a tombstone, so one check covers a try. */
-    private boolean lacksPurgedDeletes(boolean isAnnounced) {
+    private Optional<Hazard> hazardOfMerge(boolean isAnnounced) {
         if (origin.filter(from -> from.startMillis() == asOfMillis).isEmpty()
                 || !(keyspace.records() instanceof ImportTarget target)) {
-            return false;
+            return Optional.empty();
         }
-        return received.earliestMillis() != Long.MAX_VALUE
-                && Blocking.await(target.hasPurgedBeyond(received, isAnnounced));
+        return Blocking.await(target.hazardOfMerge(asOfMillis, received, isAnnounced));
     }
 
-    private String whyDeletesLack() {
-        return (received.isKnown() || received.linkedMillis() != Long.MAX_VALUE
-                        ? "The file may lack deletes: a member was down, its region had not caught up with another one, it needed --accept-missing,"
-                                + " or its backup has gaps. This keyspace, or the source of an earlier import, may have purged such deletes,"
-                        : "The file does not say which deletes of other regions it has, and this keyspace may have purged some,")
+    private String causeOf(Hazard hazard) {
+        if (hazard == Hazard.LATE_DELETES) {
+            return "A removed member of this cluster or of a linked region has returned. Only an export that begins 22 minutes after its handover"
+                    + " (see kv:repair --status on it) is sure to have its deletes."
+                    + " This keyspace may have purged some,";
+        }
+        return received.isKnown() || received.linkedMillis() != Long.MAX_VALUE
+                ? "The file may lack deletes: a member was down, its region had not caught up with another one, it needed --accept-missing,"
+                        + " or its backup has gaps. This keyspace, or the source of an earlier import, may have purged such deletes,"
+                : "The file does not say which deletes of other regions it has, and this keyspace may have purged some,";
+    }
+
+    private String explain(Hazard hazard) {
+        return causeOf(hazard)
                 + " so a merge could bring deleted keys back. "
                 + (listed.isPresent()
                         ? "Use kv:backup restore, which fills the keyspace of the same name"
@@ -440,9 +450,9 @@ public final class Import {
         }
         Records target = keyspace.records();
         Retries.batch(progress, List.copyOf(batch.values()), some -> {
-            if (lacksPurgedDeletes(true)) {
-                throw new IllegalStateException(whyDeletesLack() + " The keys that were merged before the purge stay.");
-            }
+            hazardOfMerge(true).ifPresent(hazard -> {
+                throw new IllegalStateException(explain(hazard) + " The keys that were merged before the purge stay.");
+            });
             return joins
                     ? target.join(
                             some.stream()

@@ -3,8 +3,8 @@ package io.annulus.spi.region;
 import io.annulus.api.cluster.NodeId;
 import io.annulus.api.ring.Ring;
 import io.annulus.api.runtime.Completion;
+import io.annulus.api.storage.StorageEngine;
 import io.annulus.api.storage.SystemStore;
-import io.annulus.spi.identity.Lineage;
 import io.annulus.spi.ring.Leavers;
 import java.nio.ByteBuffer;
 import java.util.OptionalLong;
@@ -37,8 +37,8 @@ public final class HandedOver {
     }
 
     /** Whether the node is outside the ring, with a data directory that has belonged to a member. */
-    public static boolean isFormerMember(Ring ring, NodeId self, Lineage lineage) {
-        return lineage.admittedId() != Lineage.NEVER
+    public static boolean isFormerMember(Ring ring, NodeId self, StorageEngine storage) {
+        return Tenure.of(storage) != Tenure.NONE
                 && Stream.concat(ring.members().stream(), ring.targetMembers().stream())
                         .noneMatch(member -> member.node().equals(self));
     }

@@ -36,6 +36,14 @@ public interface RegionHost {
         ended.run();
     }
 
+    /** The wall time until which a removed member of this ring or of a sender may have brought old deletes; 0 if none has. */
+    default long lateDeletesMillis() {
+        return 0;
+    }
+
+    /** Tries to raise {@link #lateDeletesMillis} in this ring. Call it with every greeting of a sender. */
+    default void announceLateDeletes(long millis) {}
+
     /** Whether a horizon is in force that covers a {@link PurgedTime}, so that a purge need not wait for hints. */
     default boolean areHintsBypassed(long purgedMillis) {
         return false;

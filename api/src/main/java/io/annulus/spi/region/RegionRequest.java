@@ -22,7 +22,7 @@ public record RegionRequest(
     public enum Kind {
         /**
          * Opens a connection and keeps it alive. The note is the sender's direction, followed by {@code KEYSPACE=DIRECTION} for each exception. An item is a keyspace's name, when it was last known to be
-         * empty, and its terms. The subject may have an id of the history of each.
+         * empty, and its terms. The subject may have an id of the history of each, and then the time of late deletes.
          * The reply has a ticket, the wall time and the id of the gateway's side, then four numbers about the past of each keyspace, and an item with
          * the cause for each refused keyspace.
          */

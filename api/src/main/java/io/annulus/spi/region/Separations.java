@@ -31,13 +31,17 @@ public final class Separations {
     /** Begins the names {@code first-reports/KEYSPACE}, which outlast the links of a keyspace. */
     public static final String FIRST_REPORTS = "first-reports/";
 
+    /** A ring with so many agreed values keeps the remaining room for others, and for the first reports of linearizable copies, which no acceptance covers. */
+    public static final int MOST_VALUES_FOR_REPORTS = AgreedValues.MOST - 512;
+
     private Separations() {}
 
-    /** A link that only sent, and that an earlier release both added and removed, may have left no trace. */
+    /** A link that only sent, and that an earlier release both added and removed, may have left no trace. A ring without room for traces assumes a link. */
     public static boolean wasEverLinked(AgreedValues agreed, String keyspace) {
         return !new Links(agreed).of(keyspace).isEmpty()
                 || agreed.get(FIRST_REPORTS + keyspace).isPresent()
                 || agreed.get(EMPTY + keyspace).isPresent()
+                || agreed.all().size() >= MOST_VALUES_FOR_REPORTS
                 || wasDetached(agreed, keyspace);
     }
 

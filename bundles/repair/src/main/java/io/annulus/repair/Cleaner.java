@@ -136,10 +136,7 @@ final class Cleaner {
                 HandedOver.note(
                         environment.storage().system(),
                         ring.get(),
-                        HandedOver.isFormerMember(
-                                ring.get(),
-                                environment.self(),
-                                environment.storage().lineage()));
+                        HandedOver.isFormerMember(ring.get(), environment.self(), environment.storage()));
             }
             keyspaces.stream()
                     .filter(keyspace -> isDue(keyspace.name()))

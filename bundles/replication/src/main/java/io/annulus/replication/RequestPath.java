@@ -35,6 +35,7 @@ import io.annulus.replication.fence.Intake;
 import io.annulus.replication.fence.WriteIds;
 import io.annulus.replication.handoff.HeldHints;
 import io.annulus.replication.handoff.HintedHandoff;
+import io.annulus.replication.handoff.LateDeletes;
 import io.annulus.replication.handoff.LeaveReport;
 import io.annulus.replication.handoff.Leftovers;
 import io.annulus.replication.health.ClockWait;
@@ -138,6 +139,7 @@ final class RequestPath {
     final InheritedHints inherited;
     final PurgeHorizon horizon;
     final PurgedTimes purged;
+    private final LateDeletes lateDeletes;
     private final ExportHistory exports;
     final Forgetter forgetter;
     private final HintedHandoff handoff;
@@ -209,6 +211,8 @@ final class RequestPath {
         forgetter = new Forgetter(node, records, retention, age, mayHoldHints, horizon, annulus::askViews);
         handoff = newHandoff(held);
         leaveReport = new LeaveReport(node, environment.rings(), storage, mayHoldHints);
+        lateDeletes =
+                new LateDeletes(node, purged, retention, age, leaveReport, () -> !HintStore.isEmpty(hints.status()));
         annulus.connect(forgetter::status, hints, handoff.held(), reads);
         catchUp = newCatchUp(journal);
         regionHost = newRegionHost(retention, held);
@@ -405,6 +409,7 @@ final class RequestPath {
         state.ring().ifPresent(reads::onRing);
         state.ring().ifPresent(handoff::onRing);
         leaveReport.refreshObjections();
+        lateDeletes.tick();
     }
 
     /**
@@ -422,6 +427,7 @@ final class RequestPath {
         operations.readForIds();
         clients.measure();
         leaveReport.tick();
+        lateDeletes.tick();
         exports.observeMembers();
         cutoffs.tick();
         maintenance.refresh();

@@ -290,8 +290,9 @@ final class DrivenKeyspace implements Keyspace, MapObserver.Source {
         }
 
         @Override
-        public CompletionStage<Boolean> hasPurgedBeyond(ReceivedDeletes received, boolean isAnnounced) {
-            return asking(real -> ((ImportTarget) real.records()).hasPurgedBeyond(received, isAnnounced));
+        public CompletionStage<Optional<Hazard>> hazardOfMerge(
+                long exportMillis, ReceivedDeletes received, boolean isAnnounced) {
+            return asking(real -> ((ImportTarget) real.records()).hazardOfMerge(exportMillis, received, isAnnounced));
         }
 
         @Override

@@ -366,6 +366,8 @@ class TransferTest {
 
     private static TestCluster withHintsOnTwoOfFive() {
         TestCluster cluster = TestCluster.start(5, KEYSPACES.subList(0, 1), 3);
+        // A node that has just started cannot date an absence, and its export would say so.
+        cluster.advance(Duration.ofMinutes(12));
         cluster.partition(List.of(1, 5), List.of(2, 3, 4));
         cluster.advance(Duration.ofSeconds(30));
         LongStream.range(0, 100).forEach(i -> cluster.keyspace("causal", 1)

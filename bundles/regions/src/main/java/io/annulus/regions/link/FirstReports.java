@@ -28,9 +28,6 @@ public final class FirstReports {
     private static final String OTHERS = "*";
     private static final String UNKNOWN = "0:0";
 
-    /** A ring with so many agreed values keeps the remaining room for others, and for linearizable copies, which no acceptance covers. */
-    private static final int MOST_VALUES = AgreedValues.MOST - 512;
-
     private FirstReports() {}
 
     /** While it stays the same, no keyspace has left the link, so none was purged without the other region. Never 0, which earlier releases send. */
@@ -45,7 +42,7 @@ public final class FirstReports {
      */
     static AgreedValues awaiting(AgreedValues before, AgreedValues added, String keyspace, boolean isEmpty) {
         Links links = new Links(added);
-        if (added.all().size() >= MOST_VALUES
+        if (added.all().size() >= Separations.MOST_VALUES_FOR_REPORTS
                 && added.get(PREFIX + keyspace).isEmpty()
                 && links.homeOf(keyspace).isEmpty()) {
             return added;
@@ -62,7 +59,7 @@ public final class FirstReports {
 
     /** Leaves a trace of a link that was added without reports; see {@link Separations#wasEverLinked}. A full ring must still be able to detach. */
     static AgreedValues detached(AgreedValues agreed, String keyspace) {
-        return agreed.get(PREFIX + keyspace).isPresent() || agreed.all().size() >= MOST_VALUES
+        return agreed.get(PREFIX + keyspace).isPresent() || agreed.all().size() >= Separations.MOST_VALUES_FOR_REPORTS
                 ? agreed
                 : agreed.with(PREFIX + keyspace, NONE);
     }

@@ -30,7 +30,11 @@ public record Terms(LocalRing local, RegionHost host) {
         Map<String, String> directions = new TreeMap<>();
         link.settings().keyspaceDirections().forEach((name, direction) -> directions.put(name, direction.text()));
         return new Request.Hello(
-                link.settings().direction().text(), directions, keyspaces, FirstReports.versionOf(link));
+                link.settings().direction().text(),
+                directions,
+                keyspaces,
+                FirstReports.versionOf(link),
+                host.lateDeletesMillis());
     }
 
     /** Why a gateway takes nothing at all from the sender of a greeting. */

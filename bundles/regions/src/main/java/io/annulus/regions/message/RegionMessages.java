@@ -165,8 +165,9 @@ public final class RegionMessages {
         List<Item> items = map(
                 hello.keyspaces(),
                 each -> new Item(Utf8.bytes(each.name()), each.emptyMillis(), Utf8.bytes(each.terms())));
-        List<Long> pasts = hello.keyspaces().stream()
-                .flatMap(each -> Stream.of(each.historyId(), each.purgedMillis()))
+        List<Long> pasts = Stream.concat(
+                        hello.keyspaces().stream().flatMap(each -> Stream.of(each.historyId(), each.purgedMillis())),
+                        Stream.of(hello.lateMillis()).filter(millis -> millis != 0))
                 .toList();
         String subject =
                 pasts.stream().allMatch(number -> number == 0) ? "" : String.join(" ", map(pasts, Long::toHexString));
@@ -188,7 +189,7 @@ public final class RegionMessages {
             keyspaces.add(new Request.Proposed(
                     Utf8.text(item.key()), item.hash(), Utf8.text(item.record()), orZero(pasts), orZero(pasts)));
         }
-        return new Request.Hello(words[0], directions, keyspaces, wire.ticket());
+        return new Request.Hello(words[0], directions, keyspaces, wire.ticket(), orZero(pasts));
     }
 
     private static RegionRequest wire(Kind kind, long ticket, Request.Candidates asked) {

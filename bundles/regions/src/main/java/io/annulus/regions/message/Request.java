@@ -50,8 +50,14 @@ public sealed interface Request {
      * Opens a connection and keeps it alive. The directions are the sender's, as text. The reply is {@link Reply.Welcome}.
      *
      * @param linkVersion see {@code FirstReports.versionOf}
+     * @param lateMillis see {@code RegionHost.lateDeletesMillis}
      */
-    record Hello(String direction, Map<String, String> keyspaceDirections, List<Proposed> keyspaces, long linkVersion)
+    record Hello(
+            String direction,
+            Map<String, String> keyspaceDirections,
+            List<Proposed> keyspaces,
+            long linkVersion,
+            long lateMillis)
             implements Request {
         public String directionOf(String keyspace) {
             return keyspaceDirections.getOrDefault(keyspace, direction);

@@ -181,6 +181,9 @@ public final class Gateway implements LinkNetwork.Server {
                         shared(name).map(keyspace -> pastOf(link, keyspace)).orElse(KeyspacePast.UNKNOWN));
             }
             recordGreeting(hello);
+            if (keyspaces.stream().anyMatch(link::receives)) {
+                host.announceLateDeletes(hello.lateMillis());
+            }
             greeted = Optional.of(link.settings());
             linkId = link.id();
             long ticket = local.now() + ticketBase;

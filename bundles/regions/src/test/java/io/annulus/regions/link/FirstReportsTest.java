@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.regions.message.Request;
+import io.annulus.spi.region.Separations;
 import io.annulus.spi.ring.AgreedValues;
 import java.util.List;
 import java.util.SortedMap;
@@ -74,6 +75,16 @@ class FirstReportsTest {
         assertEquals(FROZEN, FirstReports.detached(FROZEN, "carts"));
         assertEquals(addedAfterDetachment(EMPTIED), addedAfterDetachment(traced));
         assertTrue(FirstReports.mayHavePurgedAlone(traced, "east", "carts", 1000, 9));
+    }
+
+    @Test
+    void aRingWithoutRoomForATraceAssumesALink() {
+        SortedMap<String, String> all = new TreeMap<>();
+        while (all.size() < AgreedValues.MOST - 100) {
+            all.put("other/" + all.size(), "");
+        }
+
+        assertTrue(Separations.wasEverLinked(FirstReports.detached(new AgreedValues(all), "carts"), "carts"));
     }
 
     @Test

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 /** What the recorded messages of {@code RegionWireTest} do not show. */
 class RegionMessagesTest {
     private final RegionRequest hello = RegionMessages.encode(
-            new Request.Hello("both", Map.of(), List.of(new Request.Proposed("carts", 0, "", 0, 0)), 0));
+            new Request.Hello("both", Map.of(), List.of(new Request.Proposed("carts", 0, "", 0, 0)), 0, 0));
 
     @Test
     void theNumbersOfAWelcomeHaveAFixedOrderAndMoreMayFollow() {
@@ -32,9 +32,10 @@ class RegionMessagesTest {
                 "send",
                 Map.of(),
                 List.of(new Request.Proposed("a", 1, "", 0, 16), new Request.Proposed("b", 2, "", -3, 0)),
-                5);
+                5,
+                255);
         RegionRequest wire = RegionMessages.encode(greeting);
-        assertEquals("0 10 fffffffffffffffd 0", wire.subject());
+        assertEquals("0 10 fffffffffffffffd 0 ff", wire.subject());
         assertEquals(greeting, RegionMessages.decode(wire));
     }
 

@@ -8,6 +8,7 @@ import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.StorageEngine;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.spi.region.HandedOver;
+import io.annulus.spi.region.Tenure;
 import io.annulus.spi.ring.AgreedValues;
 import io.annulus.spi.ring.Definitions;
 import io.annulus.spi.ring.Leavers;
@@ -36,6 +37,7 @@ public final class LeaveReport {
     private final StorageEngine storage;
     private final BooleanSupplier mayHoldHints;
     private boolean isVoting;
+    private boolean isStoringTenure;
 
     /** When a handover of records was last not due. */
     private long cleanNanos;
@@ -67,8 +69,25 @@ public final class LeaveReport {
                 : List.of();
     }
 
+    /** Whether this node is a former member for which no job waits. It may be joining again. */
+    boolean isRemoved() {
+        Standing standing = rings.state().standing();
+        return (standing == Standing.CLIENT || standing == Standing.JOINING)
+                && Tenure.of(storage) != Tenure.NONE
+                && node.ring().members().stream().noneMatch(node::isSelf)
+                && !new Leavers(node.ring().agreed()).include(node.self());
+    }
+
+    /** Whether this node {@link #isRemoved}, and may have records that the owners lack. */
+    boolean owesRecords() {
+        return isRemoved()
+                && Tenure.of(storage) == Tenure.OPEN
+                && node.ring().current().filter(this::hasHandedOverRecords).isEmpty();
+    }
+
     /** Call it with every ring. */
     public void refreshObjections() {
+        noteTenure();
         Optional<Ring> left = node.ring().current().filter(this::hasLeftWithoutJob);
         objectsToStop = left.isPresent() && !hasHandedOver(left.get());
         if (left.filter(ring -> !hasJob(ring) && !hasHandedOverRecords(ring)).isEmpty()) {
@@ -97,6 +116,27 @@ public final class LeaveReport {
                         }));
     }
 
+    /** After a failed write, which the storage engine reports, the next call tries again. */
+    private void noteTenure() {
+        Standing standing = rings.state().standing();
+        boolean isMember = standing == Standing.OWNER || standing == Standing.AMNESIAC;
+        boolean isOpen = Tenure.of(storage) == Tenure.OPEN;
+        boolean isDue = isMember
+                ? !isOpen
+                : isOpen && node.ring().current().filter(this::hasLeftEmpty).isPresent();
+        if (isDue && !isStoringTenure) {
+            isStoringTenure = true;
+            Tenure.store(
+                    storage,
+                    isMember,
+                    Completion.of(stored -> isStoringTenure = false, failure -> isStoringTenure = false));
+        }
+    }
+
+    private boolean hasLeftEmpty(Ring ring) {
+        return HandedOver.isFormerMember(ring, node.self(), storage) && !hasJob(ring) && hasHandedOverRecords(ring);
+    }
+
     private AgreedValues reported(Ring ring) {
         if (!isDue(ring)) {
             throw new IllegalStateException("The handover must be checked again under " + ring + ".");
@@ -112,7 +152,7 @@ public final class LeaveReport {
 
     private boolean hasLeftWithoutJob(Ring ring) {
         return rings.state().standing() != Standing.OWNER
-                && HandedOver.isFormerMember(ring, node.self(), storage.lineage())
+                && HandedOver.isFormerMember(ring, node.self(), storage)
                 && !new Leavers(ring.agreed()).include(node.self());
     }
 

@@ -149,9 +149,10 @@ public final class KeyspaceRecords implements Records, OnDisk, LossHistory, Expo
     }
 
     @Override
-    public CompletionStage<Boolean> hasPurgedBeyond(ReceivedDeletes received, boolean isAnnounced) {
+    public CompletionStage<Optional<Hazard>> hazardOfMerge(
+            long exportMillis, ReceivedDeletes received, boolean isAnnounced) {
         return caller.run(Operation.GET, 0, 0, (keyspace, leftMillis, done) -> parts.imports()
-                .hasPurgedBeyond(keyspace, received, isAnnounced, done));
+                .findHazard(keyspace, exportMillis, received, isAnnounced, done));
     }
 
     @Override

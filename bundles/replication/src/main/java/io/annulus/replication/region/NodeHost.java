@@ -121,6 +121,16 @@ public final class NodeHost implements RegionHost {
     }
 
     @Override
+    public long lateDeletesMillis() {
+        return parts.purged().lateMillis();
+    }
+
+    @Override
+    public void announceLateDeletes(long millis) {
+        parts.purged().announceLate(millis);
+    }
+
+    @Override
     public boolean areHintsBypassed(long purgedMillis) {
         return parts.purge().areHintsBypassed(purgedMillis);
     }

@@ -26,7 +26,8 @@ import org.slf4j.LoggerFactory;
  * Owned by the event loop, except for {@link #problems} and {@link #wasOutdated}.
  *
  * <p>Value {@code alive} of the system store, big endian: i64 wall time at which the node was last in touch with its ring, i64 the idle
- * period, and from format 9 i64 the confirmed time or its lower bound.
+ * period, and from format 9 i64 the confirmed time or its lower bound. From format 10, a node that has just returned from a long absence adds
+ * i64 the wall time of that return.
  */
 public final class DirectoryAge {
     private static final Logger LOG = LoggerFactory.getLogger(DirectoryAge.class);
@@ -57,6 +58,9 @@ public final class DirectoryAge {
 
     /** By the wall clock, because the monotonic one may stand still while the machine is suspended. */
     private long aliveMillis;
+
+    /** When the last absence ended that may have been longer than the quiet time; 0 if none is known. */
+    private long returnedMillis;
 
     private boolean wasTimeConfirmed;
 
@@ -100,6 +104,10 @@ public final class DirectoryAge {
                 .map(value -> ByteBuffer.wrap(value).getLong())
                 .orElse(lookedMillis);
         this.memberSinceMillis = aliveMillis;
+        this.returnedMillis = system.read(ALIVE)
+                .filter(value -> value.length >= 4 * Long.BYTES)
+                .map(value -> ByteBuffer.wrap(value).getLong(3 * Long.BYTES))
+                .orElse(0L);
     }
 
     public void start() {
@@ -211,6 +219,15 @@ public final class DirectoryAge {
         return aliveMillis;
     }
 
+    /** Whether the node may have been out of touch for the quiet time, and has been back for less than that. It outlasts a restart. */
+    public boolean hasJustReturned() {
+        return isLongAgo(aliveMillis) || !isLongAgo(returnedMillis);
+    }
+
+    private boolean isLongAgo(long millis) {
+        return nowMillis() - millis > retention.quietMillis();
+    }
+
     /** Whether the directory was last known to be in use more than a minute ago. Ask before {@link #start}. */
     boolean mayHaveBeenAway() {
         return nowMillis() - aliveMillis > AWAY_MILLIS;
@@ -273,17 +290,22 @@ public final class DirectoryAge {
     /** A failed write only makes the node outdated sooner after a restart. */
     private void writeAlive() {
         isAliveWritten = true;
+        if (isLongAgo(aliveMillis)) {
+            returnedMillis = nowMillis();
+        }
         aliveMillis = nowMillis();
         store();
     }
 
     private void store() {
-        byte[] value = ByteBuffer.allocate(3 * Long.BYTES)
+        ByteBuffer value = ByteBuffer.allocate((isLongAgo(returnedMillis) ? 3 : 4) * Long.BYTES)
                 .putLong(aliveMillis)
                 .putLong(retention.idleMillis())
-                .putLong(node.time().millis())
-                .array();
-        system.write(ALIVE, value, Completion.of(done -> {}, failure -> isAliveWritten = false));
+                .putLong(node.time().millis());
+        if (value.hasRemaining()) {
+            value.putLong(returnedMillis);
+        }
+        system.write(ALIVE, value.array(), Completion.of(done -> {}, failure -> isAliveWritten = false));
     }
 
     private boolean isInTouch() {

@@ -2,6 +2,7 @@ package io.annulus.replication.tombstone;
 
 import io.annulus.api.cluster.NodeId;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
@@ -26,6 +27,10 @@ final class HiddenDeletes {
     private final NodeId self;
     private final long stoppedMillis;
     private final Map<NodeId, Absence> absences = new HashMap<>();
+
+    /** The absent members that this node has never seen up for long enough to deliver their hints. */
+    private final Set<NodeId> unproven = new HashSet<>();
+
     private long startedMillis = NEVER;
 
     /** @param stoppedMillis the wall time at which this node's previous run ended, or at which its first began */
@@ -48,6 +53,10 @@ final class HiddenDeletes {
         absences.replaceAll((member, absence) ->
                 absence.isOver() || down.contains(member) ? absence : ended(absence, nowMillis, settleMillis));
         absences.values().removeIf(absence -> absence.backMillis() < nowMillis - settleMillis);
+        unproven.retainAll(absences.keySet());
+        if (nowMillis - startedMillis <= settleMillis) {
+            unproven.addAll(down);
+        }
         long othersLeftMillis =
                 absences.values().stream().mapToLong(Absence::leftMillis).reduce(wallMillis, Math::min);
         for (NodeId member : down) {
@@ -60,10 +69,13 @@ final class HiddenDeletes {
     }
 
     /**
-     * {@code Long.MAX_VALUE} if no member is down; 0 if one has been since before this node started. A long absence also counts while it settles,
+     * {@code Long.MAX_VALUE} if no member is down; 0 if one has been since this node started, or soon after. A long absence also counts while it settles,
      * because the member with the hints may fail during the export.
      */
     long sinceMillis(long wallMillis, long settleMillis) {
+        if (unproven.stream().anyMatch(member -> !absences.get(member).isOver())) {
+            return UNKNOWN;
+        }
         return absences.values().stream()
                 .filter(absence -> !absence.isOver() || absence.hidesMillis() < wallMillis - 2 * settleMillis)
                 .mapToLong(Absence::hidesMillis)

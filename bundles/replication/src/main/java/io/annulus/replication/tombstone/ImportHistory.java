@@ -9,6 +9,7 @@ import io.annulus.api.runtime.Completion;
 import io.annulus.replication.context.KeyspaceState;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Retention;
+import io.annulus.spi.backup.ImportTarget.Hazard;
 import io.annulus.spi.backup.PurgeHistory;
 import io.annulus.spi.backup.ReceivedDeletes;
 import io.annulus.spi.backup.RestoredData;
@@ -16,6 +17,7 @@ import io.annulus.spi.region.PurgedTime;
 import io.annulus.spi.region.Separations;
 import io.annulus.spi.ring.AgreedValues;
 import io.annulus.spi.ring.Generation;
+import java.util.Optional;
 
 /**
  * Corrects what a ring tells other regions about a keyspace that takes an exact export. The records may be older than the last time at which it was empty
@@ -43,17 +45,24 @@ public record ImportHistory(NodeContext node, RingService rings, PurgedTimes pur
                 }));
     }
 
-    /** See {@link io.annulus.spi.backup.ImportTarget#hasPurgedBeyond}. A node that was cut off may have missed a purge, or the end of a separation. */
-    public void hasPurgedBeyond(
-            KeyspaceState keyspace, ReceivedDeletes recorded, boolean isAnnounced, Completion<Boolean> done) {
+    /** See {@link io.annulus.spi.backup.ImportTarget#hazardOfMerge}. A node that was cut off may have missed a purge, or the end of a separation. */
+    public void findHazard(
+            KeyspaceState keyspace,
+            long exportMillis,
+            ReceivedDeletes recorded,
+            boolean isAnnounced,
+            Completion<Optional<Hazard>> done) {
         ReceivedDeletes received = recorded.assuming(mayBeOfAnotherRegion(keyspace.name(), recorded));
-        if (received.earliestMillis() == Long.MAX_VALUE) {
-            done.onResult(false);
+        if (received.earliestMillis() == Long.MAX_VALUE && node.ring().featureLevel() < FeatureLevel.THIRD) {
+            done.onResult(Optional.empty());
             return;
         }
         purged.confirm(isKnown -> {
             if (isKnown && !node.isCutOff()) {
-                done.onResult(isPurgedBeyond(keyspace, received, isAnnounced));
+                done.onResult(
+                        isPurgedBeyond(keyspace, received, isAnnounced)
+                                ? Optional.of(Hazard.INCOMPLETE_FILE)
+                                : lateDeletes(keyspace, exportMillis));
             } else {
                 done.onFailure(new UnavailableException(
                         "The merge cannot tell which deletes were purged, because this node is not in touch with most members."
@@ -61,6 +70,13 @@ public record ImportHistory(NodeContext node, RingService rings, PurgedTimes pur
                         Receipt.none(0)));
             }
         });
+    }
+
+    /** They may be of any age, so every purge counts. */
+    private Optional<Hazard> lateDeletes(KeyspaceState keyspace, long exportMillis) {
+        return exportMillis < purged.lateMillis() && purged.announcedMillis(keyspace) > 0
+                ? Optional.of(Hazard.LATE_DELETES)
+                : Optional.empty();
     }
 
     /** For a file that does not say which deletes it has. */

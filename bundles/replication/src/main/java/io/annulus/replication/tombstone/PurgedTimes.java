@@ -53,6 +53,9 @@ public final class PurgedTimes implements PastPurges.Times {
     /** Precedes a keyspace's name in the entry that the upgrade or an import assumed. The entry with only this name says that the upgrade has done so. */
     private static final String ASSUMED = "?";
 
+    /** The entry with {@link #lateMillis}, which belongs to no keyspace. Earlier releases keep it, and take it for no purge. */
+    private static final String LATE = ASSUMED + "*late";
+
     private static final int TIMEOUT_MILLIS = 1_000;
 
     /** An answer is used for this part of the quiet time. */
@@ -89,6 +92,7 @@ public final class PurgedTimes implements PastPurges.Times {
 
     private long knownEpoch;
     private boolean awaitsUpgrade;
+    private boolean isAnnouncingLate;
 
     /** What this node has assumed at the upgrade, until the ring has adopted the keyspaces to which that applies too. */
     private OptionalLong assumedMillis = OptionalLong.empty();
@@ -187,6 +191,25 @@ public final class PurgedTimes implements PastPurges.Times {
     /** As {@link #announce}, for purges that another ring may have made in the keyspace's data. */
     void assume(KeyspaceState keyspace, long millis, Consumer<Boolean> receiver) {
         spread(ASSUMED + keyspace.wireName(), millis, receiver);
+    }
+
+    /** The wall time until which a removed member may have brought old deletes to any keyspace, as far as this node knows; 0 if none have. */
+    public long lateMillis() {
+        return times.getOrDefault(LATE, 0L);
+    }
+
+    /** Raises {@link #lateMillis}. Call it again and again: it has no effect once a majority has stored the time. */
+    public void announceLate(long millis) {
+        if (millis > 0 && !isAnnouncingLate) {
+            isAnnouncingLate = true;
+            spread(LATE, millis, isStored -> {
+                if (isStored || node.isClosed()) {
+                    isAnnouncingLate = false;
+                } else {
+                    node.after(TIMEOUT_MILLIS, () -> isAnnouncingLate = false);
+                }
+            });
+        }
     }
 
     private void spread(String name, long millis, Consumer<Boolean> receiver) {

@@ -87,6 +87,31 @@ class IncompleteExportMergesTest extends RegionExports {
     }
 
     @Test
+    void aBriefReturnAfterTheExportersStartDoesNotEndAnAbsence() throws Exception {
+        SimulatedRegion ring = threeOwners();
+        ring.put("kept", "milk");
+        WriteResult put = ring.put(1, "gone", "tea", WriteOptions.all());
+        Cancellable isolation = ring.isolate(3);
+        ring.await(ring.keyspace(3).delete(bytes("gone"), WriteOptions.acks(1).withContext(put.context())));
+        rings.seconds(90);
+        ring.stopAndStart(1);
+        rings.seconds(10);
+        ring.stop(1);
+        rings.drop(Verb.HINT_OFFER, Verb.JOURNAL_OFFER, Verb.SUMS_REQUEST);
+        isolation.cancel();
+        ring.node(1).restart();
+        ring.awaitAllUp();
+        isolation = ring.isolate(3);
+        rings.deliverAll();
+        rings.seconds(10);
+        export(ring);
+        isolation.cancel();
+        ring.until("the purge", () -> ring.hasPurged("gone"));
+
+        assertRefused(ring, "a member was down", () -> merge(ring));
+    }
+
+    @Test
     void anAbsenceDoesNotMatterForThePurgeOfEarlierDeletes() throws Exception {
         SimulatedRegion ring = threeOwners();
         ring.put("kept", "milk");

@@ -1,0 +1,64 @@
+package io.annulus.replication.handoff;
+
+import io.annulus.replication.context.NodeContext;
+import io.annulus.replication.context.Retention;
+import io.annulus.replication.replica.DirectoryAge;
+import io.annulus.replication.tombstone.PurgedTimes;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+
+/**
+ * A removed member that returns may bring deletes that no owner had. They can be purged at once, although every export until then lacks them. So
+ * the node keeps the ring's {@linkplain PurgedTimes#lateMillis time of late deletes} ahead of the present until the owners have its records and hints. Owned
+ * by the event loop.
+ */
+public final class LateDeletes {
+    private final NodeContext node;
+    private final PurgedTimes purged;
+    private final Retention retention;
+    private final DirectoryAge age;
+    private final LeaveReport leave;
+    private final BooleanSupplier hasHints;
+
+    /** When the node last owed no records. */
+    private long cleanNanos;
+
+    private boolean isDue;
+    private long untilMillis;
+
+    public LateDeletes(
+            NodeContext node,
+            PurgedTimes purged,
+            Retention retention,
+            DirectoryAge age,
+            LeaveReport leave,
+            BooleanSupplier hasHints) {
+        this.node = node;
+        this.purged = purged;
+        this.retention = retention;
+        this.age = age;
+        this.leave = leave;
+        this.hasHints = hasHints;
+        cleanNanos = node.now();
+    }
+
+    /** Call it with every ring, and at least once a second. The stored time lets a long handover continue after a restart. */
+    public void tick() {
+        long nowMillis = node.time().millis();
+        boolean continues = purged.lateMillis() > nowMillis;
+        if (leave.owesRecords()) {
+            boolean isSlow = node.now() - cleanNanos > TimeUnit.MILLISECONDS.toNanos(retention.quietMillis());
+            isDue |= continues || isSlow || age.hasJustReturned();
+        } else {
+            cleanNanos = node.now();
+            isDue |= continues && leave.isRemoved() && hasHints.getAsBoolean();
+        }
+        if (isDue && node.time().isConfirmed()) {
+            isDue = false;
+            if (untilMillis < nowMillis + retention.quietMillis()) {
+                untilMillis = nowMillis + 2 * retention.quietMillis();
+            }
+        }
+        purged.announceLate(untilMillis);
+    }
+}
