@@ -7,28 +7,29 @@ import io.annulus.spi.identity.Lineage;
 /**
  * Whether a data directory may hold writes that it acknowledged as a member.
  *
- * <p>Value {@code tenure} of the system store: the byte 1 for {@link #OPEN}, and 0 for {@link #CLOSED}. Without it, a directory that was ever admitted
- * is open.
+ * <p>Value {@code tenure} of the system store: the ordinal as one byte. Without it, a directory that was ever admitted is open.
  */
 public enum Tenure {
-    /** It has never belonged to a member. */
-    NONE,
-    /** It belongs to a member, even an amnesiac one, or has not been handed over since. */
+    /** The node has left, and the owners have its records and hints. */
+    CLOSED,
+    /** The node is a member, even an amnesiac one, or is joining. */
     OPEN,
-    /** The node has left, and the owners have its records. */
-    CLOSED;
+    /** The node has left, and has not handed over yet. It may be joining again. */
+    OWING,
+    /** The directory has never belonged to a member. */
+    NONE;
 
     private static final String NAME = "tenure";
 
     public static Tenure of(StorageEngine storage) {
         return storage.system()
                 .read(NAME)
-                .map(value -> value[0] == 0 ? CLOSED : OPEN)
+                .map(value -> values()[value[0]])
                 .orElse(storage.lineage().admittedId() == Lineage.NEVER ? NONE : OPEN);
     }
 
     /** Event loop only. */
-    public static void store(StorageEngine storage, boolean isOpen, Completion<String> done) {
-        storage.system().write(NAME, new byte[] {(byte) (isOpen ? 1 : 0)}, done);
+    public void store(StorageEngine storage, Completion<String> done) {
+        storage.system().write(NAME, new byte[] {(byte) ordinal()}, done);
     }
 }

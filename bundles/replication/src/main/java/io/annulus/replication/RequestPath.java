@@ -210,9 +210,9 @@ final class RequestPath {
         mayHoldHints = () -> !HintStore.isEmpty(hints.status().with(held.status()));
         forgetter = new Forgetter(node, records, retention, age, mayHoldHints, horizon, annulus::askViews);
         handoff = newHandoff(held);
-        leaveReport = new LeaveReport(node, environment.rings(), storage, mayHoldHints);
-        lateDeletes =
-                new LateDeletes(node, purged, retention, age, leaveReport, () -> !HintStore.isEmpty(hints.status()));
+        leaveReport = new LeaveReport(
+                node, environment.rings(), storage, mayHoldHints, () -> !HintStore.isEmpty(hints.status()));
+        lateDeletes = new LateDeletes(node, purged, retention, age, leaveReport);
         annulus.connect(forgetter::status, hints, handoff.held(), reads);
         catchUp = newCatchUp(journal);
         regionHost = newRegionHost(retention, held);

@@ -5,7 +5,6 @@ import io.annulus.replication.context.Retention;
 import io.annulus.replication.replica.DirectoryAge;
 import io.annulus.replication.tombstone.PurgedTimes;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 
 /**
  * A removed member that returns may bring deletes that no owner had. They can be purged at once, although every export until then lacks them. So
@@ -18,40 +17,31 @@ public final class LateDeletes {
     private final Retention retention;
     private final DirectoryAge age;
     private final LeaveReport leave;
-    private final BooleanSupplier hasHints;
 
-    /** When the node last owed no records. */
+    /** When the node last owed no writes. */
     private long cleanNanos;
 
     private boolean isDue;
     private long untilMillis;
 
-    public LateDeletes(
-            NodeContext node,
-            PurgedTimes purged,
-            Retention retention,
-            DirectoryAge age,
-            LeaveReport leave,
-            BooleanSupplier hasHints) {
+    public LateDeletes(NodeContext node, PurgedTimes purged, Retention retention, DirectoryAge age, LeaveReport leave) {
         this.node = node;
         this.purged = purged;
         this.retention = retention;
         this.age = age;
         this.leave = leave;
-        this.hasHints = hasHints;
         cleanNanos = node.now();
     }
 
     /** Call it with every ring, and at least once a second. The stored time lets a long handover continue after a restart. */
     public void tick() {
         long nowMillis = node.time().millis();
-        boolean continues = purged.lateMillis() > nowMillis;
-        if (leave.owesRecords()) {
+        if (leave.owesWrites()) {
+            boolean continues = purged.lateMillis() > nowMillis;
             boolean isSlow = node.now() - cleanNanos > TimeUnit.MILLISECONDS.toNanos(retention.quietMillis());
             isDue |= continues || isSlow || age.hasJustReturned();
         } else {
             cleanNanos = node.now();
-            isDue |= continues && leave.isRemoved() && hasHints.getAsBoolean();
         }
         if (isDue && node.time().isConfirmed()) {
             isDue = false;

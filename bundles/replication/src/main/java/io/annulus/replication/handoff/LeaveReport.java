@@ -36,6 +36,7 @@ public final class LeaveReport {
     private final RingService rings;
     private final StorageEngine storage;
     private final BooleanSupplier mayHoldHints;
+    private final BooleanSupplier hasDeliverableHints;
     private boolean isVoting;
     private boolean isStoringTenure;
 
@@ -48,11 +49,17 @@ public final class LeaveReport {
     private volatile boolean isOverdue;
 
     /** @param mayHoldHints includes held hints */
-    public LeaveReport(NodeContext node, RingService rings, StorageEngine storage, BooleanSupplier mayHoldHints) {
+    public LeaveReport(
+            NodeContext node,
+            RingService rings,
+            StorageEngine storage,
+            BooleanSupplier mayHoldHints,
+            BooleanSupplier hasDeliverableHints) {
         this.node = node;
         this.rings = rings;
         this.storage = storage;
         this.mayHoldHints = mayHoldHints;
+        this.hasDeliverableHints = hasDeliverableHints;
         this.cleanNanos = node.now();
     }
 
@@ -69,20 +76,9 @@ public final class LeaveReport {
                 : List.of();
     }
 
-    /** Whether this node is a former member for which no job waits. It may be joining again. */
-    boolean isRemoved() {
-        Standing standing = rings.state().standing();
-        return (standing == Standing.CLIENT || standing == Standing.JOINING)
-                && Tenure.of(storage) != Tenure.NONE
-                && node.ring().members().stream().noneMatch(node::isSelf)
-                && !new Leavers(node.ring().agreed()).include(node.self());
-    }
-
-    /** Whether this node {@link #isRemoved}, and may have records that the owners lack. */
-    boolean owesRecords() {
-        return isRemoved()
-                && Tenure.of(storage) == Tenure.OPEN
-                && node.ring().current().filter(this::hasHandedOverRecords).isEmpty();
+    /** Whether this node is a former member for which no job waits, and may have records or hints that the owners lack. It may be joining again. */
+    boolean owesWrites() {
+        return currentTenure() == Tenure.OWING && !new Leavers(node.ring().agreed()).include(node.self());
     }
 
     /** Call it with every ring. */
@@ -118,23 +114,32 @@ public final class LeaveReport {
 
     /** After a failed write, which the storage engine reports, the next call tries again. */
     private void noteTenure() {
-        Standing standing = rings.state().standing();
-        boolean isMember = standing == Standing.OWNER || standing == Standing.AMNESIAC;
-        boolean isOpen = Tenure.of(storage) == Tenure.OPEN;
-        boolean isDue = isMember
-                ? !isOpen
-                : isOpen && node.ring().current().filter(this::hasLeftEmpty).isPresent();
-        if (isDue && !isStoringTenure) {
+        Tenure current = currentTenure();
+        if (current != Tenure.of(storage) && !isStoringTenure) {
             isStoringTenure = true;
-            Tenure.store(
-                    storage,
-                    isMember,
-                    Completion.of(stored -> isStoringTenure = false, failure -> isStoringTenure = false));
+            current.store(
+                    storage, Completion.of(stored -> isStoringTenure = false, failure -> isStoringTenure = false));
         }
     }
 
+    private Tenure currentTenure() {
+        Tenure stored = Tenure.of(storage);
+        return switch (rings.state().standing()) {
+            case OWNER, AMNESIAC -> Tenure.OPEN;
+            case JOINING -> stored == Tenure.CLOSED ? Tenure.OPEN : stored;
+            case CLIENT ->
+                node.ring()
+                        .current()
+                        .filter(ring ->
+                                stored != Tenure.CLOSED && HandedOver.isFormerMember(ring, node.self(), storage))
+                        .map(ring -> hasLeftEmpty(ring) ? Tenure.CLOSED : Tenure.OWING)
+                        .orElse(stored);
+            case FORMING, CONFLICT -> stored;
+        };
+    }
+
     private boolean hasLeftEmpty(Ring ring) {
-        return HandedOver.isFormerMember(ring, node.self(), storage) && !hasJob(ring) && hasHandedOverRecords(ring);
+        return !hasJob(ring) && hasHandedOverRecords(ring) && !hasDeliverableHints.getAsBoolean();
     }
 
     private AgreedValues reported(Ring ring) {

@@ -18,11 +18,13 @@ import java.nio.file.Files;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A removed member returns with the only copy of a delete, which the exports of its absence lack. */
+@Tag("slow")
 class LateDeleteMergesTest extends RegionExports {
     private static final String REASON = "A removed member";
     private static final TombstoneConfig PERIODS = new TombstoneConfig(120_000, 6_000, 60_000);
@@ -108,6 +110,20 @@ class LateDeleteMergesTest extends RegionExports {
     }
 
     @Test
+    void norDoesALongJoin() throws Exception {
+        exportOfAnotherClusterAfterAPurge();
+        ring.add();
+        ring.awaitSteady();
+        joinSlowly(5);
+        rings.deliverAll();
+        ring.awaitSteady();
+
+        merge(ring);
+
+        assertEquals(Set.of("salt"), ring.get("theirs"));
+    }
+
+    @Test
     void norDoesTheReturnOfANodeThatHadHandedOver() throws Exception {
         exportOfAnotherClusterAfterAPurge();
         decommissionAndStop();
@@ -137,6 +153,23 @@ class LateDeleteMergesTest extends RegionExports {
     }
 
     @Test
+    void soDoesOneThatJoinsAgainBeforeItsHandover() throws Exception {
+        Cancellable isolation = hideADeleteOnARemovedMember();
+        rings.drop(Verb.HANDOVER_REQUEST);
+        isolation.cancel();
+        rings.seconds(5);
+        assertArrayEquals(new byte[] {2}, storedTenure());
+        joinSlowly(holder);
+        ring.stopAndStart(holder);
+        rings.seconds(20);
+        export(ring);
+        rings.deliverAll();
+        awaitPurge(ring);
+
+        assertRefused(ring, REASON, () -> merge(ring));
+    }
+
+    @Test
     void soDoesOneThatWasRemovedWhileItWasAmnesiac() throws Exception {
         ring.put("kept", "milk");
         WriteResult put = ring.put(1, "gone", "tea", WriteOptions.all());
@@ -144,6 +177,31 @@ class LateDeleteMergesTest extends RegionExports {
         Cancellable isolation = deleteOnTheHolderAndRemoveIt(put);
         export(ring);
         isolation.cancel();
+        awaitPurge(ring);
+
+        assertRefused(ring, REASON, () -> merge(ring));
+    }
+
+    @Test
+    void soDoesOneThatWasBackTooBrieflyToDeliverItsHints() throws Exception {
+        ring.put("kept", "milk");
+        WriteResult put = ring.put(1, "gone", "tea", WriteOptions.all());
+        int standIn = ring.except(ring.owners(bytes("gone"))).get(0);
+        Cancellable isolation = ring.isolate(standIn);
+        rings.seconds(10);
+        ring.await(ring.keyspace(standIn)
+                .delete(bytes("gone"), WriteOptions.acks(1).withContext(put.context())));
+        ring.commit(2, new RingChange.Remove(ring.id(standIn)));
+        rings.seconds(10);
+        rings.drop(Verb.HINT_OFFER);
+        restartAsJustAlive(standIn, 24);
+        isolation.cancel();
+        rings.seconds(5);
+        ring.stop(standIn);
+        rings.deliverAll();
+        rings.seconds(20);
+        export(ring);
+        ring.node(standIn).restart();
         awaitPurge(ring);
 
         assertRefused(ring, REASON, () -> merge(ring));
@@ -194,12 +252,17 @@ class LateDeleteMergesTest extends RegionExports {
         Cancellable isolation = hideADeleteOnARemovedMember();
         west.put("theirs", "salt");
         export(west);
+        restartAsJustAlive(holder, length);
+        isolation.cancel();
+        awaitPurge(ring);
+    }
+
+    /** @param length of the value, whose fourth number is the time of a return */
+    private void restartAsJustAlive(int node, int length) {
         long nowMillis = ring.await(ring.keyspace(1).confirmedTime()).toEpochMilli();
         ByteBuffer alive = ByteBuffer.allocate(32);
         alive.asLongBuffer().put(new long[] {nowMillis, 60_000, nowMillis, nowMillis});
-        restartWith(holder, "alive", Arrays.copyOf(alive.array(), length));
-        isolation.cancel();
-        awaitPurge(ring);
+        restartWith(node, "alive", Arrays.copyOf(alive.array(), length));
     }
 
     private Cancellable hideADeleteOnARemovedMember() {
@@ -217,6 +280,13 @@ class LateDeleteMergesTest extends RegionExports {
         ring.commit(new RingChange.Remove(ring.id(holder)));
         rings.seconds(70);
         return isolation;
+    }
+
+    private void joinSlowly(int node) {
+        rings.drop(Verb.MOVE_REPLY);
+        ring.commit(ring.joining(node));
+        rings.seconds(20);
+        assertEquals(Standing.JOINING, ring.standing(node));
     }
 
     private void makeTheHolderAmnesiac() {
