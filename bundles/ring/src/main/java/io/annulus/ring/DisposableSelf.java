@@ -7,7 +7,8 @@ import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.RingState;
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.Completion;
-import io.annulus.spi.identity.Lineage;
+import io.annulus.api.storage.StorageEngine;
+import io.annulus.spi.region.Tenure;
 import io.annulus.spi.ring.Disposables;
 import io.annulus.spi.ring.Leavers;
 import io.annulus.support.peer.Majority;
@@ -31,6 +32,7 @@ final class DisposableSelf {
     private final Peers peers;
     private final RingFormation formation;
     private final Agreement agreement;
+    private final StorageEngine storage;
     private final DisposableConfig config;
     private final DisposableFounder founder;
     private final CompletableFuture<Boolean> handedOver = new CompletableFuture<>();
@@ -51,10 +53,12 @@ final class DisposableSelf {
     /** Likewise. */
     private volatile boolean isStopping;
 
-    DisposableSelf(Peers peers, RingFormation formation, Agreement agreement, DisposableConfig config) {
+    DisposableSelf(
+            Peers peers, RingFormation formation, Agreement agreement, StorageEngine storage, DisposableConfig config) {
         this.peers = peers;
         this.formation = formation;
         this.agreement = agreement;
+        this.storage = storage;
         this.config = config;
         founder = new DisposableFounder(peers, formation, config);
     }
@@ -218,11 +222,9 @@ final class DisposableSelf {
         return Majority.among(ring.voters(), formation.whereabouts()::isPresent);
     }
 
-    /** A member that was removed in its absence may have the only copy of a write. */
+    /** A member that is amnesiac, or was removed in its absence, may have the only copy of a write. */
     private boolean holdsData(EvenRing ring) {
-        return isNamed(ring)
-                || wasLeaver
-                || !isConfirmed && formation.directoryCheck().admittedId() != Lineage.NEVER;
+        return isNamed(ring) || wasLeaver || !isConfirmed && Tenure.of(storage) != Tenure.NONE;
     }
 
     private boolean isNamed(EvenRing ring) {

@@ -63,7 +63,7 @@ public final class NodeRing {
         readmitSeconds = config.readmitSeconds();
         RingPeers peers = new RingPeers(runtime, messenger, membership, settings.node());
         joins = new JoinLeader(peers, formation, mover, agreement, operator);
-        disposable = new DisposableSelf(peers, formation, agreement, config.disposable());
+        disposable = new DisposableSelf(peers, formation, agreement, storage, config.disposable());
         removal = new DisposableRemoval(peers, formation, mover, agreement);
         handOverSeconds = config.disposable().stopSeconds() + 1;
         applicant = new JoinApplicant(

@@ -19,6 +19,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Instances that the ring has given up, or that outlive it, while they hold a lease or the only copy of a write. */
 class DisposableSurvivorTest {
@@ -41,6 +42,25 @@ class DisposableSurvivorTest {
         if (stops) {
             app.stop(List.of(1));
         }
+        app.awaitOwners(app.instances.size());
+        app.ring.seconds(5);
+        assertEquals(List.of(), missing());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void soDoThoseOfAnAmnesiacMember(boolean isRemoved) {
+        app.scaleTo(4);
+        app.ring.loseDisk(1);
+        app.ring.until("the amnesiac", () -> app.ring.serves(1));
+        assertEquals(Standing.AMNESIAC, app.ring.standing(1));
+        Cancellable cut = writeAlone();
+        if (isRemoved) {
+            app.ring.until("the removal", () -> app.ring.ring(2).owningMembers() == 3);
+            app.ring.seconds(10);
+        }
+        cut.cancel();
+        app.stop(List.of(1));
         app.awaitOwners(app.instances.size());
         app.ring.seconds(5);
         assertEquals(List.of(), missing());
