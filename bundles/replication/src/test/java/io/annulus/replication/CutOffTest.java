@@ -32,7 +32,7 @@ class CutOffTest {
 
     @Test
     void whatAClientKeptMeanwhileReachesNobodyUnlessItIsYoung() {
-        cutOff.rings.stand(Standing.CLIENT);
+        cutOff.node.run(() -> cutOff.rings.stand(Standing.CLIENT));
         cutOff(MemberStatus.DOWN);
         keepHint(KEY);
         cluster.runMillis(KEEP_MILLIS);
@@ -48,7 +48,7 @@ class CutOffTest {
 
     @Test
     void aClientThatHasNothingOldAnyMoreIsAsGoodAsNew() {
-        cutOff.rings.stand(Standing.CLIENT);
+        cutOff.node.run(() -> cutOff.rings.stand(Standing.CLIENT));
         cutOff(MemberStatus.DOWN);
         keepHint(KEY);
         cluster.runMillis(KEEP_MILLIS);
@@ -63,7 +63,7 @@ class CutOffTest {
     /** The ring waits for what a client keeps that it hears. */
     @Test
     void whatAClientKeepsAfterwardsIsNeverTooOld() {
-        cutOff.rings.stand(Standing.CLIENT);
+        cutOff.node.run(() -> cutOff.rings.stand(Standing.CLIENT));
         cutOff(MemberStatus.DOWN);
         cluster.runMillis(KEEP_MILLIS);
         cutOff(MemberStatus.UP);
@@ -80,7 +80,7 @@ class CutOffTest {
     /** It accuses nobody of its own pause, and so believes all to be as before. */
     @Test
     void whatAClientKeptBeforeItSleptReachesNobody() {
-        cutOff.rings.stand(Standing.CLIENT);
+        cutOff.node.run(() -> cutOff.rings.stand(Standing.CLIENT));
         cutOff.membership.believe(owner(KEY).node.settings().node(), MemberStatus.DOWN);
         keepHint(KEY);
         cutOff.node.pause(Duration.ofMillis(2 * KEEP_MILLIS));
@@ -95,7 +95,7 @@ class CutOffTest {
     /** The owner was away for long, and everybody forgets as soon as it is back. */
     @Test
     void whatAClientKeptForLongReachesNobodyAfterAShortAbsence() {
-        cutOff.rings.stand(Standing.CLIENT);
+        cutOff.node.run(() -> cutOff.rings.stand(Standing.CLIENT));
         NodeId owner = owner(KEY).node.settings().node();
         cutOff.membership.believe(owner, MemberStatus.DOWN);
         keepHint(KEY);
@@ -131,7 +131,7 @@ class CutOffTest {
         cluster.runMillis(KEEP_MILLIS / 4);
         boolean meanwhile = isHeld(KEY);
         long kept = cutOff.path().hints.count();
-        cutOff.rings.stand(Standing.CLIENT);
+        cutOff.node.run(() -> cutOff.rings.stand(Standing.CLIENT));
         cluster.adopt(cluster.ringOf(0).next());
         cluster.runMillis(KEEP_MILLIS / 4);
 

@@ -215,7 +215,7 @@ final class RingChangeTest {
     void nodesThatOwnNothingOrNotYetServeClients() {
         for (Standing standing : List.of(Standing.JOINING, Standing.CLIENT)) {
             Host host = cluster.host(5);
-            host.rings.stand(standing);
+            host.node.run(() -> host.rings.stand(standing));
             assertTrue(host.replication.annulus().status().serving());
             cluster.await(host.keyspace().put(KEY, bytes("a")));
         }
