@@ -23,7 +23,7 @@ import java.util.Set;
  */
 final class JoinApplicant {
 
-    private static final String PROBLEM = "join";
+    static final String PROBLEM = "join";
     private static final long TICK_NANOS = 1_000_000_000L;
 
     /** Longer than a survey of the plans and a vote take. */

@@ -1,5 +1,6 @@
 package io.annulus.ring;
 
+import io.annulus.api.admin.Problem;
 import io.annulus.api.cluster.MemberStatus;
 import io.annulus.api.cluster.MemberView;
 import io.annulus.api.message.Verb;
@@ -40,6 +41,11 @@ final class JoinLeader {
     /** How long a join yields to a handover. */
     private static final long YIELD_MILLIS = 15_000;
 
+    private static final Problem UNCONFIRMED_COPY = Problem.degraded(
+            JoinApplicant.PROBLEM,
+            "New nodes do not join, because this node is the only member and runs on a copied data directory, and the ring may have grown"
+                    + " since the copy. If it is the newest, stop the node, create the file 'latest' in the directory, and start it.");
+
     private final Peers peers;
     private final RingFormation formation;
     private final RingMover mover;
@@ -47,12 +53,17 @@ final class JoinLeader {
     private final RingOperator operator;
     private final PlanSurvey plans;
     private final JoinQueue queue = new JoinQueue();
-    private Cancellable listening = () -> {};
+    private List<Cancellable> subscriptions = List.of();
     private Cancellable timer = () -> {};
     private boolean isBusy;
     private long yieldedEpoch;
     private long yieldedNanos;
     private String lastFailure = "";
+
+    /** Written on the event loop, read by health checks. */
+    private volatile List<Problem> problems = List.of();
+
+    private Cancellable problemsExpiry = () -> {};
 
     JoinLeader(Peers peers, RingFormation formation, RingMover mover, Agreement agreement, RingOperator operator) {
         this.peers = peers;
@@ -65,13 +76,16 @@ final class JoinLeader {
 
     void start() {
         plans.start();
-        listening = peers.messenger().listen(Set.of(Verb.JOIN_REQUEST), (from, message) -> formation
-                .ring()
-                .ifPresent(ring -> onRequest(ring, from, (Joining.Request) message)));
+        subscriptions = List.of(
+                peers.messenger().listen(Set.of(Verb.JOIN_REQUEST), (from, message) -> formation
+                        .ring()
+                        .ifPresent(ring -> onRequest(ring, from, (Joining.Request) message))),
+                peers.runtime().problems().add(() -> problems));
     }
 
     void close() {
-        listening.cancel();
+        subscriptions.forEach(Cancellable::cancel);
+        problemsExpiry.cancel();
         timer.cancel();
         plans.close();
     }
@@ -97,7 +111,17 @@ final class JoinLeader {
                 attempt(ring, queue.due(ring.hash(), peers.now()));
             }
             peers.messenger().send(from.endpoint(), new Joining.Reply(obstacle.orElse(lastFailure)));
+            if (formation.votesOnlyOnRequest() && ring.owningMembers() == 1) {
+                reportUnconfirmedCopy();
+            }
         }
+    }
+
+    /** The problem lasts while nodes ask. A copy that has witnesses reports those instead. */
+    private void reportUnconfirmedCopy() {
+        problems = List.of(UNCONFIRMED_COPY);
+        problemsExpiry.cancel();
+        problemsExpiry = peers.after(RETRY_MILLIS, () -> problems = List.of());
     }
 
     /** A job would suspend the handover for which the stop of a disposable node waits. */
@@ -120,8 +144,7 @@ final class JoinLeader {
         }
         if (formation.votesOnlyOnRequest()) {
             return Optional.of(
-                    peers.self()
-                            + " runs on a copied data directory that nothing has confirmed. See docs/runbooks/moved-directory.md, or use kv:join.");
+                    peers.self() + " runs on a copied data directory that nothing has confirmed. Run kv:doctor there.");
         }
         return formation.state().standing() == RingState.Standing.CONFLICT
                 ? Optional.of("The ring of " + peers.self() + " conflicts with another. Run kv:doctor there.")
@@ -208,9 +231,7 @@ final class JoinLeader {
             } else if (own.contains(name)) {
                 partial.add(name);
             } else if (ofOwners.contains(name) || !partial.contains(name)) {
-                throw new IllegalStateException(
-                        "Members hold keyspace '" + name + "', but " + peers.self()
-                                + " does not serve it. Give every member its file, or run kv:keyspace-create or kv:keyspace-drop.");
+                throw new IllegalStateException(whyNotServed(name));
             }
         }
         AgreedValues values = value.agreed();
@@ -218,6 +239,13 @@ final class JoinLeader {
             values = formation.shared(values, name);
         }
         return values;
+    }
+
+    private String whyNotServed(String keyspace) {
+        return formation.state().standing() == RingState.Standing.AMNESIAC
+                ? peers.self() + " is amnesiac, and must be readmitted first. Run kv:status there."
+                : "Members hold keyspace '" + keyspace + "', but " + peers.self()
+                        + " does not serve it. Give every member its file, or run kv:keyspace-create or kv:keyspace-drop.";
     }
 
     private Set<String> servedBy(RingValue ring, RingMember node) {

@@ -9,6 +9,7 @@ import io.annulus.api.WriteOptions;
 import io.annulus.api.admin.FeatureLevel;
 import io.annulus.api.ring.RingChange;
 import io.annulus.api.ring.RingJob;
+import io.annulus.api.ring.RingState.Standing;
 import io.annulus.rig.sim.SimulatedRing;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -113,6 +114,62 @@ class AutomaticJoinTest {
         nodes = unitRing(46, 3).featureLevel(FeatureLevel.SECOND).start();
         addAutomatic(4, 1);
         awaitProblem("kv:upgrade");
+    }
+
+    @Test
+    void aSoleOwnerOnACopiedDirectorySaysWhatLetsNodesJoin() {
+        nodes = unitRing(46, 1).start();
+        nodes.put(1, "key", "value", WriteOptions.acks(1));
+        nodes.stop(1);
+        assertTrue(nodes.node(1).store().move());
+        nodes.start(1);
+        nodes.addSpares(2);
+        addAutomatic(4, 1);
+        awaitProblem("n1 runs on a copied data directory");
+        assertTrue(nodes.problems(1, "join").toString().contains("create the file 'latest'"));
+
+        nodes.stop(4);
+        nodes.seconds(10);
+        assertEquals(List.of(), nodes.problems(1, "join"));
+
+        nodes.stop(1);
+        nodes.node(1).store().declareLatest();
+        nodes.start(1, 4);
+        awaitMembers(2);
+        assertEquals("value", nodes.get(4, "key"));
+    }
+
+    @Test
+    void aCopyFromBeforeTheRingGrewDoesNotForkIt() {
+        nodes = unitRing(46, 1).start();
+        nodes.stop(1);
+        nodes.node(1).store().backUp();
+        nodes.start(1);
+        nodes.grow();
+        nodes.grow();
+        long grownEpoch = nodes.ring(3).epoch();
+        nodes.stop(1, 2, 3);
+        assertTrue(nodes.node(1).restore());
+        nodes.start(1);
+        addAutomatic(4, 1);
+        nodes.seconds(30);
+        assertEquals(1, nodes.ring(1).members().size());
+
+        nodes.node(2).restart();
+        nodes.node(3).restart();
+        nodes.untilAll("the grown ring", i -> nodes.ring(i).epoch() >= grownEpoch);
+        assertEquals(Standing.AMNESIAC, nodes.standing(1));
+    }
+
+    @Test
+    void aJoinThatWaitsForAnAmnesiacLeaderSaysSo() {
+        nodes.loseDisk(1);
+        nodes.awaitSteady();
+        addAutomatic(4, 1);
+        awaitProblem("n1 is amnesiac");
+
+        nodes.change(nodes.readmitting(1));
+        awaitMembers(4);
     }
 
     private void addAutomatic(int i, int weight) {
