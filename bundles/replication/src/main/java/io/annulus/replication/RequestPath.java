@@ -38,6 +38,7 @@ import io.annulus.replication.handoff.HintedHandoff;
 import io.annulus.replication.handoff.LateDeletes;
 import io.annulus.replication.handoff.LeaveReport;
 import io.annulus.replication.handoff.Leftovers;
+import io.annulus.replication.handoff.TenureKeeper;
 import io.annulus.replication.health.ClockWait;
 import io.annulus.replication.health.DiskWatch;
 import io.annulus.replication.hint.HintKeeper;
@@ -145,6 +146,7 @@ final class RequestPath {
     private final HintedHandoff handoff;
     private final CatchUp catchUp;
     private final LeaveReport leaveReport;
+    private final TenureKeeper tenure;
     private final ClockWait clockWait = new ClockWait();
     private Cancellable statusTick = () -> {};
 
@@ -210,9 +212,9 @@ final class RequestPath {
         mayHoldHints = () -> !HintStore.isEmpty(hints.status().with(held.status()));
         forgetter = new Forgetter(node, records, retention, age, mayHoldHints, horizon, annulus::askViews);
         handoff = newHandoff(held);
-        leaveReport = new LeaveReport(
-                node, environment.rings(), storage, mayHoldHints, () -> !HintStore.isEmpty(hints.status()));
-        lateDeletes = new LateDeletes(node, purged, retention, age, leaveReport);
+        leaveReport = new LeaveReport(node, environment.rings(), storage, mayHoldHints);
+        tenure = new TenureKeeper(node, storage, leaveReport, hints);
+        lateDeletes = new LateDeletes(node, purged, retention, age, tenure);
         annulus.connect(forgetter::status, hints, handoff.held(), reads);
         catchUp = newCatchUp(journal);
         regionHost = newRegionHost(retention, held);
@@ -408,6 +410,7 @@ final class RequestPath {
         operations.readForIds();
         state.ring().ifPresent(reads::onRing);
         state.ring().ifPresent(handoff::onRing);
+        tenure.tick();
         leaveReport.refreshObjections();
         lateDeletes.tick();
     }
@@ -426,6 +429,7 @@ final class RequestPath {
         agreedRetention.refresh();
         operations.readForIds();
         clients.measure();
+        tenure.tick();
         leaveReport.tick();
         lateDeletes.tick();
         exports.observeMembers();

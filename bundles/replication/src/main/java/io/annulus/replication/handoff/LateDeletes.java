@@ -16,7 +16,7 @@ public final class LateDeletes {
     private final PurgedTimes purged;
     private final Retention retention;
     private final DirectoryAge age;
-    private final LeaveReport leave;
+    private final TenureKeeper tenure;
 
     /** When the node last owed no writes. */
     private long cleanNanos;
@@ -24,19 +24,20 @@ public final class LateDeletes {
     private boolean isDue;
     private long untilMillis;
 
-    public LateDeletes(NodeContext node, PurgedTimes purged, Retention retention, DirectoryAge age, LeaveReport leave) {
+    public LateDeletes(
+            NodeContext node, PurgedTimes purged, Retention retention, DirectoryAge age, TenureKeeper tenure) {
         this.node = node;
         this.purged = purged;
         this.retention = retention;
         this.age = age;
-        this.leave = leave;
+        this.tenure = tenure;
         cleanNanos = node.now();
     }
 
     /** Call it with every ring, and at least once a second. The stored time lets a long handover continue after a restart. */
     public void tick() {
         long nowMillis = node.time().millis();
-        if (leave.owesWrites()) {
+        if (tenure.owesWrites()) {
             boolean continues = purged.lateMillis() > nowMillis;
             boolean isSlow = node.now() - cleanNanos > TimeUnit.MILLISECONDS.toNanos(retention.quietMillis());
             isDue |= continues || isSlow || age.hasJustReturned();

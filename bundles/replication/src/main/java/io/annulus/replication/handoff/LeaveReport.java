@@ -8,7 +8,6 @@ import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.StorageEngine;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.spi.region.HandedOver;
-import io.annulus.spi.region.Tenure;
 import io.annulus.spi.ring.AgreedValues;
 import io.annulus.spi.ring.Definitions;
 import io.annulus.spi.ring.Leavers;
@@ -36,9 +35,7 @@ public final class LeaveReport {
     private final RingService rings;
     private final StorageEngine storage;
     private final BooleanSupplier mayHoldHints;
-    private final BooleanSupplier hasDeliverableHints;
     private boolean isVoting;
-    private boolean isStoringTenure;
 
     /** When a handover of records was last not due. */
     private long cleanNanos;
@@ -49,17 +46,11 @@ public final class LeaveReport {
     private volatile boolean isOverdue;
 
     /** @param mayHoldHints includes held hints */
-    public LeaveReport(
-            NodeContext node,
-            RingService rings,
-            StorageEngine storage,
-            BooleanSupplier mayHoldHints,
-            BooleanSupplier hasDeliverableHints) {
+    public LeaveReport(NodeContext node, RingService rings, StorageEngine storage, BooleanSupplier mayHoldHints) {
         this.node = node;
         this.rings = rings;
         this.storage = storage;
         this.mayHoldHints = mayHoldHints;
-        this.hasDeliverableHints = hasDeliverableHints;
         this.cleanNanos = node.now();
     }
 
@@ -76,14 +67,13 @@ public final class LeaveReport {
                 : List.of();
     }
 
-    /** Whether this node is a former member for which no job waits, and may have records or hints that the owners lack. It may be joining again. */
-    boolean owesWrites() {
-        return currentTenure() == Tenure.OWING && !new Leavers(node.ring().agreed()).include(node.self());
+    /** Whether the owners have all records of this node under that ring, and no job could change that. */
+    boolean isFreeOfRecords(Ring ring) {
+        return !hasJob(ring) && hasHandedOverRecords(ring);
     }
 
     /** Call it with every ring. */
     public void refreshObjections() {
-        noteTenure();
         Optional<Ring> left = node.ring().current().filter(this::hasLeftWithoutJob);
         objectsToStop = left.isPresent() && !hasHandedOver(left.get());
         if (left.filter(ring -> !hasJob(ring) && !hasHandedOverRecords(ring)).isEmpty()) {
@@ -110,36 +100,6 @@ public final class LeaveReport {
                             isVoting = false;
                             LOG.debug("The end of the handover was not recorded: {}", failure.getMessage());
                         }));
-    }
-
-    /** After a failed write, which the storage engine reports, the next call tries again. */
-    private void noteTenure() {
-        Tenure current = currentTenure();
-        if (current != Tenure.of(storage) && !isStoringTenure) {
-            isStoringTenure = true;
-            current.store(
-                    storage, Completion.of(stored -> isStoringTenure = false, failure -> isStoringTenure = false));
-        }
-    }
-
-    private Tenure currentTenure() {
-        Tenure stored = Tenure.of(storage);
-        return switch (rings.state().standing()) {
-            case OWNER, AMNESIAC -> Tenure.OPEN;
-            case JOINING -> stored == Tenure.CLOSED ? Tenure.OPEN : stored;
-            case CLIENT ->
-                node.ring()
-                        .current()
-                        .filter(ring ->
-                                stored != Tenure.CLOSED && HandedOver.isFormerMember(ring, node.self(), storage))
-                        .map(ring -> hasLeftEmpty(ring) ? Tenure.CLOSED : Tenure.OWING)
-                        .orElse(stored);
-            case FORMING, CONFLICT -> stored;
-        };
-    }
-
-    private boolean hasLeftEmpty(Ring ring) {
-        return !hasJob(ring) && hasHandedOverRecords(ring) && !hasDeliverableHints.getAsBoolean();
     }
 
     private AgreedValues reported(Ring ring) {

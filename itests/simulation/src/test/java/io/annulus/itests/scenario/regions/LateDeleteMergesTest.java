@@ -207,6 +207,31 @@ class LateDeleteMergesTest extends RegionExports {
         assertRefused(ring, REASON, () -> merge(ring));
     }
 
+    @Test
+    void soDoesOneWhoseDiskIsFullAtItsReturn() throws Exception {
+        Cancellable isolation = hideADeleteOnARemovedMember();
+        export(ring);
+        ring.node(holder).store().setFull(true);
+        isolation.cancel();
+        rings.seconds(30);
+        ring.node(holder).kill();
+        ring.node(holder).store().setFull(false);
+        ring.node(holder).restart();
+        awaitPurge(ring);
+
+        assertRefused(ring, REASON, () -> merge(ring));
+    }
+
+    @Test
+    void theDeleteStaysOnItWhileTheMembersDoNotHearOfItsReturn() throws Exception {
+        Cancellable isolation = hideADeleteOnARemovedMember();
+        rings.drop(Verb.PURGED_REQUEST);
+        isolation.cancel();
+        rings.seconds(30);
+
+        assertEquals(Set.of("tea"), ring.get("gone"));
+    }
+
     /** Frozen with format 10. */
     @Test
     void theStoredTenureSaysWhetherANodeHasHandedOver() {
