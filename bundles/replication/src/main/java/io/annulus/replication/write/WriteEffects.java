@@ -10,6 +10,7 @@ final class WriteEffects {
     private final FullDisks full = new FullDisks();
     private int copies;
     private boolean maybeHeldEarlier;
+    private boolean acknowledged;
     private boolean heldByOwner;
     private boolean heldHere;
     private boolean standInAsked;
@@ -26,6 +27,7 @@ final class WriteEffects {
 
     /** @param replaced whether the replica already held a later last-write-wins value */
     void acknowledged(Target target, boolean isSelf, boolean replaced) {
+        acknowledged = true;
         discarded |= replaced;
         heldByOwner |= target.hintFor().isEmpty();
         heldHere |= isSelf && target.hintFor().isEmpty();
@@ -58,6 +60,10 @@ final class WriteEffects {
 
     boolean mayBeHeld(WriteQuorum current) {
         return !isRefusedForSpace() && (maybeHeldEarlier || current.mayBeApplied());
+    }
+
+    boolean isAcknowledged() {
+        return acknowledged;
     }
 
     boolean isHeldByOwner() {

@@ -481,9 +481,14 @@ final class WriteOperation extends Underway {
         }
     }
 
-    /** A hint must not apply a write that was reported as not applied, so some replica must possibly hold it. */
+    /**
+     * A hint must not apply a write that was reported as not applied, so some replica must possibly hold it. On a node outside the ring it must
+     * not be the only copy either, because no export knows that it lacks the deletes of such a node.
+     */
     private void leaveHints() {
-        if (command.writeId().isPresent() ? effects.isHeldByOwner() : effects.mayBeHeld(round.quorum())) {
+        boolean mayBeHeld = command.writeId().isPresent() ? effects.isHeldByOwner() : effects.mayBeHeld(round.quorum());
+        if (mayBeHeld
+                && (effects.isAcknowledged() || node.ring().members().stream().anyMatch(node::isSelf))) {
             MissingCopies.hintAll(parts.hints(), round, keyspace.wireName(), command.key(), record);
         }
     }

@@ -1,0 +1,73 @@
+package io.annulus.itests.scenario.regions;
+
+import static io.annulus.itests.scenario.regions.Carts.carts;
+import static io.annulus.rig.sim.TestData.bytes;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+
+import io.annulus.api.KeyspaceMode;
+import io.annulus.api.KeyspaceSettings;
+import io.annulus.api.OutcomeUnknownException;
+import io.annulus.api.WriteOptions;
+import io.annulus.api.ring.RingChange;
+import io.annulus.api.runtime.Cancellable;
+import io.annulus.replication.TombstoneConfig;
+import io.annulus.rig.sim.SimulatedRegion;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A client coordinates last-write-wins writes. No export knows that a client is away, so its hints must not be the only copy of a delete. */
+@Tag("slow")
+class ClientHintMergesTest extends RegionExports {
+    private static final int CLIENT = 4;
+
+    private final SimulatedRegion ring = rings.region(
+            "north",
+            carts(3, KeyspaceSettings.of(Carts.KEYSPACE, KeyspaceMode.LAST_WRITE_WINS, 3))
+                    .tombstones(new TombstoneConfig(120_000, 6_000, 60_000)));
+
+    @BeforeEach
+    void addTheClient() {
+        ring.addSpares(1);
+        ring.put(1, "gone", "tea", WriteOptions.all());
+        rings.seconds(10);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anExportFromItsAbsenceBringsNoKeyBack(boolean wasMember) throws Exception {
+        if (wasMember) {
+            ring.change(ring.joining(CLIENT));
+            ring.change(new RingChange.Leave(ring.id(CLIENT)));
+            rings.seconds(10);
+        }
+        Cancellable isolation = ring.isolate(CLIENT);
+        Throwable outcome = ring.await(ring.keyspace(CLIENT)
+                .delete(bytes("gone"), WriteOptions.acks(1))
+                .handle((result, cause) -> cause));
+        assertInstanceOf(OutcomeUnknownException.class, outcome);
+        rings.seconds(70);
+        export(ring);
+        isolation.cancel();
+        rings.seconds(100);
+        Set<String> before = ring.get("gone");
+
+        merge(ring);
+
+        assertEquals(before, ring.get("gone"));
+    }
+
+    @Test
+    void itStillStoresTheHintOfAWriteThatAReplicaHas() {
+        ring.node(3).kill();
+
+        ring.await(ring.keyspace(CLIENT).delete(bytes("gone"), WriteOptions.acks(1)));
+        rings.seconds(10);
+
+        assertEquals(Set.of(ring.id(3)), ring.annulus(CLIENT).hints().keySet());
+    }
+}
