@@ -44,7 +44,7 @@ final class JoinLeader {
     private static final Problem UNCONFIRMED_COPY = Problem.degraded(
             JoinApplicant.PROBLEM,
             "New nodes do not join, because this node is the only member and runs on a copied data directory, and the ring may have grown"
-                    + " since the copy. If it is the newest, stop the node, create the file 'latest' in the directory, and start it.");
+                    + " since the copy. If no newer state of the directory exists, stop the node, create the file 'latest' in it, and start the node.");
 
     private final Peers peers;
     private final RingFormation formation;
@@ -111,7 +111,9 @@ final class JoinLeader {
                 attempt(ring, queue.due(ring.hash(), peers.now()));
             }
             peers.messenger().send(from.endpoint(), new Joining.Reply(obstacle.orElse(lastFailure)));
-            if (formation.votesOnlyOnRequest() && ring.owningMembers() == 1) {
+            if (formation.votesOnlyOnRequest()
+                    && ring.owningMembers() == 1
+                    && ring.movement().isEmpty()) {
                 reportUnconfirmedCopy();
             }
         }
