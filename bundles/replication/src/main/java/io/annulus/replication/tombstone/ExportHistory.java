@@ -75,7 +75,7 @@ public final class ExportHistory {
     public void observeMembers() {
         if (node.ring().current().isPresent()) {
             hidden.observe(
-                    node.ring().members().stream()
+                    node.ring().presentAndFutureMembers().stream()
                             .filter(member -> !node.isReachable(member))
                             .map(RingMember::node)
                             .collect(Collectors.toSet()),
@@ -96,7 +96,7 @@ public final class ExportHistory {
                 : Separations.earliestMillis(agreed, name);
         long sourceId = hasRegions(agreed, name) ? sourceId(agreed, name) : 0;
         observeMembers();
-        long hiddenMillis = node.ring().members().size() == 1
+        long hiddenMillis = node.ring().presentAndFutureMembers().size() == 1
                 ? Long.MAX_VALUE
                 : hidden.sinceMillis(node.time().millis(), retention.quietMillis());
         awaitSenders(

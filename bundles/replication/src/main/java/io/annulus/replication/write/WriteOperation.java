@@ -30,8 +30,8 @@ import java.util.Optional;
 
 /**
  * Replicates one record and waits for W acknowledgements, from both sets of owners while the key moves. If the ring
- * changes, the same record goes to the new owners. At its end the operation stores a hint for each owner that is not
- * known to hold the record. Owned by the event loop.
+ * changes, the same record goes to the new owners. At its end the operation {@linkplain #leaveHints leaves hints} for
+ * the owners that are not known to hold the record. Owned by the event loop.
  */
 final class WriteOperation extends Underway {
 

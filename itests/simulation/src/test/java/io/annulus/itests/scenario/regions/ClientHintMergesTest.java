@@ -9,7 +9,9 @@ import io.annulus.api.KeyspaceMode;
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.OutcomeUnknownException;
 import io.annulus.api.WriteOptions;
+import io.annulus.api.message.Verb;
 import io.annulus.api.ring.RingChange;
+import io.annulus.api.ring.RingJob;
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.replication.TombstoneConfig;
 import io.annulus.rig.sim.SimulatedRegion;
@@ -20,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A client coordinates last-write-wins writes. No export knows that a client is away, so its hints must not be the only copy of a delete. */
+/** A client or a joining node coordinates a last-write-wins delete that reaches no member, and is away during an export. */
 @Tag("slow")
 class ClientHintMergesTest extends RegionExports {
     private static final int CLIENT = 4;
@@ -33,13 +35,14 @@ class ClientHintMergesTest extends RegionExports {
     @BeforeEach
     void addTheClient() {
         ring.addSpares(1);
+        ring.put("kept", "milk");
         ring.put(1, "gone", "tea", WriteOptions.all());
         rings.seconds(10);
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void anExportFromItsAbsenceBringsNoKeyBack(boolean wasMember) throws Exception {
+    void anExportFromTheAbsenceOfAClientBringsNoKeyBack(boolean wasMember) throws Exception {
         if (wasMember) {
             ring.change(ring.joining(CLIENT));
             ring.change(new RingChange.Leave(ring.id(CLIENT)));
@@ -61,8 +64,29 @@ class ClientHintMergesTest extends RegionExports {
         assertEquals(before, ring.get("gone"));
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anExportFromTheAbsenceOfAJoinerIsNotMergedAfterThePurge(boolean isCancelled) throws Exception {
+        rings.drop(Verb.MOVE_REPLY);
+        RingJob job = ring.commit(ring.joining(CLIENT), new RingChange.Leave(ring.id(3)));
+        rings.seconds(20);
+        Cancellable isolation = ring.isolate(CLIENT);
+        ring.keyspace(CLIENT).delete(bytes("gone"), WriteOptions.acks(1));
+        rings.seconds(10);
+        rings.deliverAll();
+        if (isCancelled) {
+            ring.await(ring.topology(1).cancel(job.id()));
+        }
+        rings.seconds(60);
+        export(ring);
+        isolation.cancel();
+        ring.until("the purge", () -> ring.hasPurged("gone"));
+
+        assertRefused(ring, "may have purged", () -> merge(ring));
+    }
+
     @Test
-    void itStillStoresTheHintOfAWriteThatAReplicaHas() {
+    void aClientStillStoresTheHintOfAWriteThatAReplicaHas() {
         ring.node(3).kill();
 
         ring.await(ring.keyspace(CLIENT).delete(bytes("gone"), WriteOptions.acks(1)));
