@@ -2,6 +2,7 @@ package io.annulus.replication.write;
 
 import io.annulus.api.ReplicaAnswer.Outcome;
 import io.annulus.api.cluster.NodeId;
+import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.hint.HintKeeper;
 import java.util.List;
 
@@ -9,6 +10,16 @@ import java.util.List;
 final class MissingCopies {
 
     private MissingCopies() {}
+
+    /**
+     * A hint must not apply a write that was reported as not applied, so some replica must possibly hold it. On a node outside the ring it must
+     * not be the only copy either, because an export does not record that such a node is away.
+     */
+    static boolean mayBeHinted(NodeContext node, PutCommand command, WriteRound round, WriteEffects effects) {
+        boolean mayBeHeld = command.writeId().isPresent() ? effects.isHeldByOwner() : effects.mayBeHeld(round.quorum());
+        return mayBeHeld
+                && (effects.isAcknowledged() || node.ring().members().stream().anyMatch(node::isSelf));
+    }
 
     /** For the unreachable owners that have no stand-in. */
     static void hintUncovered(HintKeeper hints, WriteRound round, String keyspace, byte[] key, byte[] record) {

@@ -30,7 +30,7 @@ import java.util.Optional;
 
 /**
  * Replicates one record and waits for W acknowledgements, from both sets of owners while the key moves. If the ring
- * changes, the same record goes to the new owners. At its end the operation {@linkplain #leaveHints leaves hints} for
+ * changes, the same record goes to the new owners. At its end the operation {@linkplain MissingCopies#mayBeHinted may store hints} for
  * the owners that are not known to hold the record. Owned by the event loop.
  */
 final class WriteOperation extends Underway {
@@ -481,14 +481,8 @@ final class WriteOperation extends Underway {
         }
     }
 
-    /**
-     * A hint must not apply a write that was reported as not applied, so some replica must possibly hold it. On a node outside the ring it must
-     * not be the only copy either, because no export knows that it lacks the deletes of such a node.
-     */
     private void leaveHints() {
-        boolean mayBeHeld = command.writeId().isPresent() ? effects.isHeldByOwner() : effects.mayBeHeld(round.quorum());
-        if (mayBeHeld
-                && (effects.isAcknowledged() || node.ring().members().stream().anyMatch(node::isSelf))) {
+        if (MissingCopies.mayBeHinted(node, command, round, effects)) {
             MissingCopies.hintAll(parts.hints(), round, keyspace.wireName(), command.key(), record);
         }
     }
