@@ -18,7 +18,10 @@ public interface ConfirmedTime {
     /** The confirmed time, or else the best guess. It may make a node more careful, but must not destroy or hide anything. */
     long estimateMillis();
 
-    /** The time up to which compaction drops expired values. That cannot be undone, so this machine's clock must have passed it too. */
+    /**
+     * The time up to which compaction drops expired values. That cannot be undone, so this machine's clock must have passed it too. It is 0 before
+     * the first confirmation, and while the time is in doubt.
+     */
     long dropMillis();
 
     /** How far two times may differ and still agree. */

@@ -56,9 +56,11 @@ final class CarriedTime implements ConfirmedTime {
         return isConfirmed() ? millis() : Math.max(millis(), clock.millis());
     }
 
+    /** A recalled or doubted time may come from this machine's clock alone, so that clock is no check of it. */
     @Override
     public long dropMillis() {
-        return isSoleVoter && !clock.isTrusted() ? 0 : Math.max(0, Math.min(millis(), time.wallMillis()));
+        boolean isReliable = !isDoubted && (isSoleVoter ? clock.isTrusted() : wasConfirmed);
+        return isReliable ? Math.max(0, Math.min(millis(), time.wallMillis())) : 0;
     }
 
     @Override

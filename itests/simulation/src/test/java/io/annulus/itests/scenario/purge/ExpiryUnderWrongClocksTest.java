@@ -112,10 +112,7 @@ class ExpiryUnderWrongClocksTest {
         store.isolate(2);
         boot(2, 2);
         store.seconds(5);
-        for (int round = 0; round < 8; round++) {
-            store.each(8, number -> store.keyspace(2).put(key(10 + number), KEY, WriteOptions.acks(1)));
-            store.seconds(6);
-        }
+        causeCompactions(2);
 
         store.world.network().heal();
         store.seconds(10);
@@ -334,6 +331,27 @@ class ExpiryUnderWrongClocksTest {
         store.all().forEach(node -> assertEquals(List.of("a"), read(node)));
     }
 
+    /** After a restart, the wrong time comes from the node's directory. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void compactionDropsNothingByTheTimeOfAFormerOnlyVoter(boolean restarts) {
+        start("causal", 1, StoreKind.LSM);
+        boot(2, 1);
+        store.seconds(10);
+        store.grow();
+        store.seconds(5);
+        if (restarts) {
+            boot(2, 1);
+            store.seconds(5);
+        }
+        causeCompactions(1);
+
+        store.node(1).skewWall(Duration.ZERO);
+        store.seconds(10);
+
+        store.all().forEach(node -> assertEquals(List.of("a"), read(node)));
+    }
+
     @Test
     void aGrownRingWhoseClocksHaveAgreedOutlastsAWrongOne() {
         start("causal", 1, StoreKind.MAP);
@@ -358,6 +376,13 @@ class ExpiryUnderWrongClocksTest {
     private void boot(int hours, int... nodes) {
         for (int node : nodes) {
             store.bootWithSkew(node, Duration.ofHours(hours));
+        }
+    }
+
+    private void causeCompactions(int node) {
+        for (int round = 0; round < 8; round++) {
+            store.each(8, number -> store.keyspace(node).put(key(10 + number), KEY, WriteOptions.acks(1)));
+            store.seconds(6);
         }
     }
 
