@@ -4,9 +4,11 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.annulus.api.Expiry;
 import io.annulus.api.Merge;
+import io.annulus.api.runtime.Completion;
 import io.annulus.replication.cas.KeyFunction;
 import io.annulus.replication.client.Access;
 import io.annulus.replication.context.Lifetime;
+import io.annulus.replication.context.TimeWait;
 import io.annulus.replication.operation.Caller;
 import io.annulus.spi.consensus.TimedMerge;
 import java.util.Objects;
@@ -49,10 +51,25 @@ final class UpdateFunction implements KeyFunction {
     @Override
     public void call(Input current, Consumer<Result> returned) {
         long nowMillis = isTimed() ? caller.node().time().millis() : 0;
+        boolean lacksTime = isTimed() && !caller.node().time().isConfirmed();
         access.callbacks().execute(() -> completedFuture(current)
                 .thenCompose(input -> apply(input, nowMillis))
-                .whenComplete((result, thrown) ->
-                        caller.node().loop().execute(() -> returned.accept(ended(result, thrown)))));
+                .whenComplete((result, thrown) -> caller.node().loop().execute(() -> {
+                    if (lacksTime
+                            && thrown == null
+                            && result.lifetime().filter(Lifetime::setsExpiry).isPresent()) {
+                        callWithConfirmedTime(current, returned);
+                    } else {
+                        returned.accept(ended(result, thrown));
+                    }
+                })));
+    }
+
+    /** An expiry that counts from an unconfirmed time may have passed already. */
+    private void callWithConfirmedTime(Input current, Consumer<Result> returned) {
+        Completion<Void> refused = Completion.of(none -> {}, cause -> returned.accept(ended(Result.FAILED, cause)));
+        TimeWait.then(
+                caller.node(), true, caller.settings().timeoutMillis() / 2, refused, () -> call(current, returned));
     }
 
     /** The function may modify the array that it receives, and reuse the one that it returns. */
