@@ -1,6 +1,7 @@
 package io.annulus.spi.time;
 
 import io.annulus.api.runtime.HybridClock;
+import java.util.OptionalLong;
 import org.osgi.annotation.versioning.ProviderType;
 
 /**
@@ -12,7 +13,7 @@ public interface ConfirmedTime {
 
     boolean isConfirmed();
 
-    /** The confirmed time. Without one it is a lower bound: the last confirmed time plus the uptime since, or 0 if none is known. */
+    /** The confirmed time. Without one it is a lower bound: the last confirmed time plus the uptime since, or 0 if none is known or it is in doubt. */
     long millis();
 
     /** The confirmed time, or else the best guess. It may make a node more careful, but must not destroy or hide anything. */
@@ -33,8 +34,8 @@ public interface ConfirmedTime {
     /** A time in doubt does not count as confirmed, but is still carried. */
     void setDoubted(boolean isDoubted);
 
-    /** Whether the time is confirmed, or would be without the {@linkplain #setDoubted doubt}. */
-    boolean isHeld();
+    /** The time that is confirmed, or would be without the {@linkplain #setDoubted doubt}. */
+    OptionalLong heldMillis();
 
     /** Whether this node is the only voter of its ring, so that its own clock is the ring's time. */
     void setSoleVoter(boolean isSole);

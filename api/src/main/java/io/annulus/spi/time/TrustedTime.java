@@ -1,6 +1,7 @@
 package io.annulus.spi.time;
 
 import io.annulus.api.runtime.HybridClock;
+import java.util.OptionalLong;
 
 /** The time of a clock that was implemented without {@link HybridClock#confirmed}. It has no state, so the ring cannot change it. */
 record TrustedTime(HybridClock clock) implements ConfirmedTime {
@@ -39,8 +40,8 @@ record TrustedTime(HybridClock clock) implements ConfirmedTime {
     public void setDoubted(boolean isDoubted) {}
 
     @Override
-    public boolean isHeld() {
-        return isConfirmed();
+    public OptionalLong heldMillis() {
+        return isConfirmed() ? OptionalLong.of(millis()) : OptionalLong.empty();
     }
 
     @Override

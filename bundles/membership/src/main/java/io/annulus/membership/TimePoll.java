@@ -118,8 +118,9 @@ final class TimePoll {
 
     /** Adds the confirmed time to a reply, if there is one and all nodes can read it. */
     Message completed(ClockReply reply) {
-        return sharesTime && time.isHeld() && !lacksSecondClock()
-                ? new ConfirmedClockReply(reply.requestId(), reply.millis(), reply.trusted(), time.millis())
+        OptionalLong held = time.heldMillis();
+        return sharesTime && held.isPresent() && !lacksSecondClock()
+                ? new ConfirmedClockReply(reply.requestId(), reply.millis(), reply.trusted(), held.getAsLong())
                 : reply;
     }
 
@@ -214,7 +215,8 @@ final class TimePoll {
         countClocks();
         if (vote().isPlausible(ownReading(), readings()) && !lacksSecondClock()) {
             time.setDoubted(false);
-        } else if ((replied == voters.size() || isComplete && lacksSecondClock()) && time.isHeld()) {
+        } else if ((replied == voters.size() || isComplete && lacksSecondClock())
+                && time.heldMillis().isPresent()) {
             time.setDoubted(true);
         }
     }
@@ -240,10 +242,11 @@ final class TimePoll {
     }
 
     private Reading ownReading() {
+        OptionalLong held = time.heldMillis();
         return new Reading(
                 isVoter(self),
                 new Time(runtime.time().wallMillis(), 0),
-                time.isHeld() ? Optional.of(new Time(time.millis(), 0)) : Optional.empty());
+                held.isPresent() ? Optional.of(new Time(held.getAsLong(), 0)) : Optional.empty());
     }
 
     private List<Reading> readings() {

@@ -4,6 +4,7 @@ import io.annulus.api.runtime.HybridClock;
 import io.annulus.api.runtime.TimeSource;
 import io.annulus.spi.time.ClockTrust;
 import io.annulus.spi.time.ConfirmedTime;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 
 /** Carries the confirmed time on the monotonic clock. Owned by the event loop. */
@@ -34,18 +35,26 @@ final class CarriedTime implements ConfirmedTime {
         return isHeld() && !isDoubted;
     }
 
-    /** A wall clock that leaps ahead may mean that the machine was suspended, which the monotonic clock does not count. */
     @Override
-    public boolean isHeld() {
+    public OptionalLong heldMillis() {
+        return isHeld() ? OptionalLong.of(nowMillis()) : OptionalLong.empty();
+    }
+
+    /** A wall clock that leaps ahead may mean that the machine was suspended, which the monotonic clock does not count. */
+    private boolean isHeld() {
         long aheadMillis = time.wallMillis() - carriedMillis();
         boolean agrees = Math.abs(aheadMillis) <= toleranceMillis;
         wallAheadMillis = agrees ? 0 : Math.min(wallAheadMillis, aheadMillis);
         return followsOwnClock() || wasConfirmed && aheadMillis <= wallAheadMillis + toleranceMillis;
     }
 
-    /** A clock that agrees is used as it is, so that applications on this machine see the same time. */
     @Override
     public long millis() {
+        return isDoubted ? 0 : nowMillis();
+    }
+
+    /** A clock that agrees is used as it is, so that applications on this machine see the same time. */
+    private long nowMillis() {
         long own = clock.millis();
         long carried = carriedMillis();
         return followsOwnClock() || wasConfirmed && Math.abs(own - carried) <= toleranceMillis ? own : carried;
@@ -53,13 +62,13 @@ final class CarriedTime implements ConfirmedTime {
 
     @Override
     public long estimateMillis() {
-        return isConfirmed() ? millis() : Math.max(millis(), clock.millis());
+        return isConfirmed() ? millis() : Math.max(nowMillis(), clock.millis());
     }
 
-    /** A recalled or doubted time may come from this machine's clock alone, so that clock is no check of it. */
+    /** A recalled time may come from this machine's clock alone, so that clock is no check of it. */
     @Override
     public long dropMillis() {
-        boolean isReliable = !isDoubted && (isSoleVoter ? clock.isTrusted() : wasConfirmed);
+        boolean isReliable = isSoleVoter ? clock.isTrusted() : wasConfirmed;
         return isReliable ? Math.max(0, Math.min(millis(), time.wallMillis())) : 0;
     }
 

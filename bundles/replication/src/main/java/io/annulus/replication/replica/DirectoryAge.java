@@ -112,7 +112,7 @@ public final class DirectoryAge {
 
     public void start() {
         look();
-        storeFirstConfirmedTime();
+        storeLowerBound();
         node.lookAtVoters();
         if (memberSinceMillis == NEVER && backMillis != NEVER) {
             learnPurges(isKnown -> noteMissedPurges());
@@ -129,7 +129,7 @@ public final class DirectoryAge {
 
     /** Must be called for every ring state, because a node may leave and join between two looks. */
     public void onRing() {
-        storeFirstConfirmedTime();
+        storeLowerBound();
         Standing standing = standing();
         if (standing == Standing.OWNER && memberSinceMillis == NEVER) {
             memberSinceMillis = Math.min(backMillis, nowMillis());
@@ -273,8 +273,8 @@ public final class DirectoryAge {
         }
     }
 
-    /** The next incarnation may start out of touch, and then ages its writes from the stored time. */
-    private void storeFirstConfirmedTime() {
+    /** The next incarnation may start out of touch, and then ages its writes from the stored time. A doubt withdraws that time. */
+    private void storeLowerBound() {
         if (!wasTimeConfirmed && node.time().isConfirmed()) {
             wasTimeConfirmed = true;
             if (node.time().millis() < aliveMillis - AWAY_MILLIS) {
@@ -283,6 +283,9 @@ public final class DirectoryAge {
                         Instant.ofEpochMilli(node.time().millis()),
                         Instant.ofEpochMilli(aliveMillis));
             }
+            store();
+        } else if (wasTimeConfirmed && node.time().millis() == 0) {
+            wasTimeConfirmed = false;
             store();
         }
     }

@@ -25,8 +25,9 @@ record WriteAges(NodeContext node, RecordFormat versioning, Retention retention)
     long causalTimestamp(long own) {
         ConfirmedTime time = node.time();
         long millis = time.estimateMillis();
-        if (!time.isConfirmed() && !hasBounds() && time.millis() != 0 && retention.keepMillis() != 0) {
-            millis = Math.min(millis, time.millis() + PurgedTime.allowanceMillis(retention.leastKeepMillis()));
+        long knownMillis = time.heldMillis().orElseGet(time::millis);
+        if (!time.isConfirmed() && !hasBounds() && knownMillis != 0 && retention.keepMillis() != 0) {
+            millis = Math.min(millis, knownMillis + PurgedTime.allowanceMillis(retention.leastKeepMillis()));
         }
         return Math.abs(HybridClock.millisOf(own) - millis) <= time.toleranceMillis() ? own : millis << COUNTER_BITS;
     }

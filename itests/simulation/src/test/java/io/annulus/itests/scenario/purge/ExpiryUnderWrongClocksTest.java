@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.annulus.api.Expiry;
 import io.annulus.api.Merge;
 import io.annulus.api.ReadOptions;
 import io.annulus.api.UnavailableException;
@@ -18,9 +19,13 @@ import io.annulus.api.bulk.Item;
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.itests.simulation.StoreKind;
 import io.annulus.rig.sim.SimulatedRing;
+import io.annulus.spi.consensus.TimedMerge;
+import io.annulus.versioning.RecordVersioning;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -352,6 +357,60 @@ class ExpiryUnderWrongClocksTest {
         store.all().forEach(node -> assertEquals(List.of("a"), read(node)));
     }
 
+    /** Stale holders and sessions would take live values for expired, and new values would look younger than they are. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theTimeOfAFormerOnlyVoterIsNoLowerBound(boolean restarts) {
+        start("causal", 1, StoreKind.MAP);
+        boot(2, 1);
+        store.seconds(10);
+        store.grow();
+        store.seconds(5);
+        if (restarts) {
+            boot(2, 1);
+            store.seconds(5);
+        }
+
+        store.put(1, key(2), "b", WriteOptions.acks(2));
+
+        RecordVersioning format = new RecordVersioning();
+        byte[] record = store.table(1).read(key(2)).orElseThrow();
+        long earliestMillis =
+                format.earliestMillis(record, format.view(record).siblings().get(0));
+        assertTrue(earliestMillis <= store.node(2).time().wallMillis(), "The value counts from " + earliestMillis);
+    }
+
+    @Test
+    void aFormerOnlyVoterDoubtsItsTimeAlthoughTheSecondOneIsSilent() {
+        start("causal", 1, StoreKind.MAP);
+        boot(2, 1);
+        store.seconds(10);
+        store.add();
+        store.awaitSteady();
+        store.commitUnforced(store.joining(2));
+        while (store.ring(1).voters().size() == 1) {
+            store.world.runFor(Duration.ofNanos(10_000));
+        }
+        store.isolate(2);
+        store.seconds(5);
+
+        assertRefused(store.keyspace(1).put(key(2), KEY, WriteOptions.acks(1).withTtlMillis(HOUR)));
+    }
+
+    @Test
+    void aTimedFunctionSetsNoExpiryWithoutAConfirmedTime() {
+        start("linearizable", 1, StoreKind.MAP);
+        boot(-2, 1);
+        store.seconds(10);
+        store.grow();
+        store.seconds(10);
+        TimedMerge expiring = current -> next(Expiry.at(Instant.ofEpochMilli(current.nowMillis() + HOUR)));
+        TimedMerge lasting = current -> next(Expiry.keep());
+
+        assertRefused(store.keyspace(1).update(key(2), expiring));
+        store.await(store.keyspace(1).update(key(2), lasting));
+    }
+
     @Test
     void aGrownRingWhoseClocksHaveAgreedOutlastsAWrongOne() {
         start("causal", 1, StoreKind.MAP);
@@ -377,6 +436,10 @@ class ExpiryUnderWrongClocksTest {
         for (int node : nodes) {
             store.bootWithSkew(node, Duration.ofHours(hours));
         }
+    }
+
+    private static CompletionStage<Optional<TimedMerge.Next>> next(Expiry expiry) {
+        return CompletableFuture.completedFuture(Optional.of(new TimedMerge.Next(Optional.of(KEY), expiry)));
     }
 
     private void causeCompactions(int node) {
