@@ -25,9 +25,11 @@ record WriteAges(NodeContext node, RecordFormat versioning, Retention retention)
     long causalTimestamp(long own) {
         ConfirmedTime time = node.time();
         long millis = time.estimateMillis();
-        long knownMillis = time.heldMillis().orElseGet(time::millis);
-        if (!time.isConfirmed() && !hasBounds() && knownMillis != 0 && retention.keepMillis() != 0) {
-            millis = Math.min(millis, knownMillis + PurgedTime.allowanceMillis(retention.leastKeepMillis()));
+        if (!time.isConfirmed() && !hasBounds() && retention.keepMillis() != 0) {
+            long knownMillis = time.heldMillis().orElseGet(time::millis);
+            if (knownMillis != 0) {
+                millis = Math.min(millis, knownMillis + PurgedTime.allowanceMillis(retention.leastKeepMillis()));
+            }
         }
         return Math.abs(HybridClock.millisOf(own) - millis) <= time.toleranceMillis() ? own : millis << COUNTER_BITS;
     }

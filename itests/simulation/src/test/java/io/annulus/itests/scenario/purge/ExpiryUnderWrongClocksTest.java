@@ -341,14 +341,7 @@ class ExpiryUnderWrongClocksTest {
     @ValueSource(booleans = {false, true})
     void compactionDropsNothingByTheTimeOfAFormerOnlyVoter(boolean restarts) {
         start("causal", 1, StoreKind.LSM);
-        boot(2, 1);
-        store.seconds(10);
-        store.grow();
-        store.seconds(5);
-        if (restarts) {
-            boot(2, 1);
-            store.seconds(5);
-        }
+        growFromAVoterThatIsAhead(restarts);
         causeCompactions(1);
 
         store.node(1).skewWall(Duration.ZERO);
@@ -362,14 +355,7 @@ class ExpiryUnderWrongClocksTest {
     @ValueSource(booleans = {false, true})
     void theTimeOfAFormerOnlyVoterIsNoLowerBound(boolean restarts) {
         start("causal", 1, StoreKind.MAP);
-        boot(2, 1);
-        store.seconds(10);
-        store.grow();
-        store.seconds(5);
-        if (restarts) {
-            boot(2, 1);
-            store.seconds(5);
-        }
+        growFromAVoterThatIsAhead(restarts);
 
         store.put(1, key(2), "b", WriteOptions.acks(2));
 
@@ -440,6 +426,17 @@ class ExpiryUnderWrongClocksTest {
 
     private static CompletionStage<Optional<TimedMerge.Next>> next(Expiry expiry) {
         return CompletableFuture.completedFuture(Optional.of(new TimedMerge.Next(Optional.of(KEY), expiry)));
+    }
+
+    private void growFromAVoterThatIsAhead(boolean restarts) {
+        boot(2, 1);
+        store.seconds(10);
+        store.grow();
+        store.seconds(5);
+        if (restarts) {
+            boot(2, 1);
+            store.seconds(5);
+        }
     }
 
     private void causeCompactions(int node) {
