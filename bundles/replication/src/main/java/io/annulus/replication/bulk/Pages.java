@@ -23,6 +23,7 @@ import io.annulus.spi.version.RecordFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.LongSupplier;
 
 /** Reads the pages of consumers' iterations, including the keys of leases. Any thread; never blocks. */
 public record Pages(NodeContext node, Reads reads, Consensus consensus, RecordFormat versioning) {
@@ -55,13 +56,14 @@ public record Pages(NodeContext node, Reads reads, Consensus consensus, RecordFo
                 throw caller.restoreRefusal();
             }
             long beganNanos = node.now();
+            LongSupplier expiredUpTo = expiredUpTo(keyspace, beganNanos);
             Completion<Chunk<PageScan.Scanned>> timed = Completion.of(
                     page -> TimeWait.then(
                             node,
                             page.items().stream().anyMatch(this::expires),
                             left - node.millisSince(beganNanos),
                             done,
-                            () -> deliver(caller, keyspace, page, done)),
+                            () -> deliver(caller, keyspace, page, expiredUpTo.getAsLong(), done)),
                     done::onFailure);
             DecidedScan decided = new DecidedScan(node, consensus, versioning, keyspace, cursor, left, timed);
             start.accept(
@@ -70,16 +72,28 @@ public record Pages(NodeContext node, Reads reads, Consensus consensus, RecordFo
     }
 
     /** The owners may have told this node of a restore meanwhile. */
-    private void deliver(Caller caller, KeyspaceState keyspace, Chunk<PageScan.Scanned> page, Completion<Page> done) {
+    private void deliver(
+            Caller caller,
+            KeyspaceState keyspace,
+            Chunk<PageScan.Scanned> page,
+            long nowMillis,
+            Completion<Page> done) {
         if (caller.awaitsRestore()) {
             done.onFailure(caller.restoreRefusal());
         } else {
             done.onResult(new Page(
-                    page.items(),
-                    page.next(),
-                    node.time().millis(),
-                    keyspace.generation().epoch()));
+                    page.items(), page.next(), nowMillis, keyspace.generation().epoch()));
         }
+    }
+
+    /**
+     * A key may have been renewed since its value was read, so only what had expired when the page began is left out. Under consensus the owners
+     * have decided every absence already.
+     */
+    private LongSupplier expiredUpTo(KeyspaceState keyspace, long beganNanos) {
+        return keyspace.isDecidedHere(node.ring().links())
+                ? () -> 0
+                : () -> Math.max(0, node.time().millis() - node.millisSince(beganNanos));
     }
 
     private boolean expires(PageScan.Scanned scanned) {

@@ -360,6 +360,7 @@ public final class PageScan extends Underway {
         /**
          * A value is decided if a majority has accepted it under one ballot. While the arc moves, that takes a majority of each set of owners, and
          * the absence of an expired value has to be decided first. An open round may have renewed the value before it expired.
+         * Without a confirmed time, any value with an expiry may have expired.
          */
         private Set<Entry> undecided() {
             NavigableMap<Entry, List<AcceptorState>> states = new TreeMap<>(ORDER);
@@ -367,11 +368,12 @@ public final class PageScan extends Underway {
                     page -> page.entries().forEach(entry -> states.computeIfAbsent(entry, any -> new ArrayList<>())
                             .add(versioning.decode(entry.record()))));
             boolean isMoving = placement.replicas().write().size() > 1;
+            long nowMillis = node.time().isConfirmed() ? node.time().millis() : Long.MAX_VALUE;
             states.values()
                     .removeIf(all -> !isMoving
                             && all.size() == pages.size()
                             && all.stream().noneMatch(PageScan::mayBeRenewed)
-                            && AcceptorState.showOneValue(all, node.time().millis()));
+                            && AcceptorState.showOneValue(all, nowMillis));
             return states.keySet();
         }
     }
