@@ -25,6 +25,9 @@ public interface ConfirmedTime {
      */
     long dropMillis();
 
+    /** The highest time that {@link #dropMillis} has returned. That time falls with a doubt, and with a clock that steps back. */
+    long highestDropMillis();
+
     /** How far two times may differ and still agree. */
     long toleranceMillis();
 

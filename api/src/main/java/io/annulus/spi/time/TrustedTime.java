@@ -28,6 +28,12 @@ record TrustedTime(HybridClock clock) implements ConfirmedTime {
         return Math.min(millis(), clock.millis());
     }
 
+    /** No earlier result is known, so it may have been any. */
+    @Override
+    public long highestDropMillis() {
+        return Long.MAX_VALUE;
+    }
+
     @Override
     public long toleranceMillis() {
         return TOLERANCE_MILLIS;

@@ -28,6 +28,7 @@ import io.annulus.replication.context.Routes;
 import io.annulus.replication.definition.AgreedRetention;
 import io.annulus.replication.definition.UsedDefinitions;
 import io.annulus.replication.expiry.Cutoffs;
+import io.annulus.replication.expiry.ExpiredValues;
 import io.annulus.replication.feed.FeedHandler;
 import io.annulus.replication.feed.Notifications;
 import io.annulus.replication.feed.OutlineHandler;
@@ -137,6 +138,7 @@ final class RequestPath {
     final NodeLeases leases;
     final Consensus consensus;
     final Cutoffs cutoffs;
+    private final ExpiredValues expired;
     final InheritedHints inherited;
     final PurgeHorizon horizon;
     final PurgedTimes purged;
@@ -197,8 +199,9 @@ final class RequestPath {
         discards = new Discards(runtime);
         localReads = new LocalReads(node, local, maintenance, versioning, writeIds);
         cutoffs = new Cutoffs(node, versioning, new BallotFloors(storage.system()));
+        expired = new ExpiredValues(node, local, versioning);
         leases = new NodeLeases(node, environment.rings(), storage);
-        consensus = new Consensus(node, newVoteRecords(), local, cutoffs, retention, leases, admission);
+        consensus = new Consensus(node, newVoteRecords(), local, cutoffs, expired, retention, leases, admission);
         operations = new Operations(node, admission, discards::count, writeIds);
         pages = new Pages(node, reads, consensus, versioning);
         protocols = newProtocols(writeIds);
@@ -340,7 +343,7 @@ final class RequestPath {
         reads.register(routes);
         outcomes.register(routes);
         consensus.register(routes);
-        new ScanHandler(node, local, environment.versioning()).register(routes);
+        new ScanHandler(node, local, environment.versioning(), expired).register(routes);
         new OutlineHandler(node, local, environment.versioning()).register(routes);
         new FeedHandler(node, local, environment.versioning(), changes).register(routes);
         handoff.register(routes);

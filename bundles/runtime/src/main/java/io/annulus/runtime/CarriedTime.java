@@ -15,6 +15,7 @@ final class CarriedTime implements ConfirmedTime {
     private final long toleranceMillis;
     private long baseMillis;
     private long baseNanos;
+    private long highestDropMillis;
 
     /** The least that the wall clock has been ahead since the last confirmation; negative if it is behind. */
     private long wallAheadMillis;
@@ -69,7 +70,14 @@ final class CarriedTime implements ConfirmedTime {
     @Override
     public long dropMillis() {
         boolean isReliable = isSoleVoter ? clock.isTrusted() : wasConfirmed;
-        return isReliable ? Math.max(0, Math.min(millis(), time.wallMillis())) : 0;
+        long millis = isReliable ? Math.max(0, Math.min(millis(), time.wallMillis())) : 0;
+        highestDropMillis = Math.max(highestDropMillis, millis);
+        return millis;
+    }
+
+    @Override
+    public long highestDropMillis() {
+        return highestDropMillis;
     }
 
     @Override

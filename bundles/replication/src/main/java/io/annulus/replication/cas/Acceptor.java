@@ -70,7 +70,13 @@ final class Acceptor {
     private final Map<Key, Turns> turns = new HashMap<>();
     private final Map<Key, Grant> grants = new LinkedHashMap<>();
 
-    Acceptor(NodeContext node, LocalReplica local, VoteRecords votes, Cutoffs cutoffs, NodeLeases leases) {
+    Acceptor(
+            NodeContext node,
+            LocalReplica local,
+            VoteRecords votes,
+            Cutoffs cutoffs,
+            ExpiredValues expired,
+            NodeLeases leases) {
         this.votes = votes;
         this.leases = leases;
         this.node = node;
@@ -78,7 +84,7 @@ final class Acceptor {
         this.records = votes.format();
         this.floors = cutoffs.floors();
         this.cutoffs = cutoffs;
-        this.expired = new ExpiredValues(node, local, records);
+        this.expired = expired;
     }
 
     void onRequest(Sender from, BallotRequest request) {
@@ -360,7 +366,7 @@ final class Acceptor {
                 expired.drop(
                         keyspace,
                         List.of(new Entry(token, request.key(), stored)),
-                        node.time().dropMillis(),
+                        expired.mark(),
                         rest -> reply.accept(rest.get(0).record()));
             }
         }
@@ -388,17 +394,11 @@ final class Acceptor {
             }
             return Completion.of(
                     synced -> local.beforeAcknowledging(() -> {
-                        if (isOfACurrentRing()) {
-                            boolean isAdmitted = local.admitsWrite(keyspace, token, request.ringEpoch()) && counts;
-                            if (isAdmitted && isPrepare()) {
-                                noteGrant();
-                            }
-                            end(
-                                    isAdmitted ? ReplicaStatus.DONE : ReplicaStatus.NOT_ADMITTED,
-                                    0,
-                                    expired.unexpired(state));
+                        byte[] shown = expired.unexpired(state);
+                        if (expired.needsRecheck(shown)) {
+                            recheck(counts, shown);
                         } else {
-                            refuse(ReplicaStatus.WRONG_EPOCH);
+                            acknowledge(counts, shown);
                         }
                     }),
                     cause -> {
@@ -409,6 +409,34 @@ final class Acceptor {
                             refuse(LocalReplica.statusOf(cause));
                         }
                     });
+        }
+
+        /** If the value is gone, the proposer needs a higher ballot, whose promise shows the absence. */
+        private void recheck(boolean counts, byte[] shown) {
+            expired.recheck(
+                    keyspace,
+                    new Entry(token, request.key(), shown),
+                    Completion.of(
+                            isStored -> {
+                                if (isStored) {
+                                    local.beforeAcknowledging(() -> acknowledge(counts, shown));
+                                } else {
+                                    end(ReplicaStatus.DONE, asked.promised().number(), NO_RECORD);
+                                }
+                            },
+                            cause -> refuse(LocalReplica.statusOf(cause))));
+        }
+
+        private void acknowledge(boolean counts, byte[] shown) {
+            if (!isOfACurrentRing()) {
+                refuse(ReplicaStatus.WRONG_EPOCH);
+                return;
+            }
+            boolean isAdmitted = local.admitsWrite(keyspace, token, request.ringEpoch()) && counts;
+            if (isAdmitted && isPrepare()) {
+                noteGrant();
+            }
+            end(isAdmitted ? ReplicaStatus.DONE : ReplicaStatus.NOT_ADMITTED, 0, shown);
         }
 
         private void refuse(ReplicaStatus status) {

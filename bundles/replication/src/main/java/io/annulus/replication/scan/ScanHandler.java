@@ -45,12 +45,12 @@ public final class ScanHandler {
     private final Pacer pacer;
     private int reading;
 
-    public ScanHandler(NodeContext node, LocalReplica local, RecordFormat versioning) {
+    public ScanHandler(NodeContext node, LocalReplica local, RecordFormat versioning, ExpiredValues expired) {
         this.node = node;
         this.pacer = new Pacer(node.loop(), node.runtime().time(), Budget.Job.SCANS, Long.MAX_VALUE, false);
         this.local = local;
         this.versioning = versioning;
-        this.expired = new ExpiredValues(node, local, versioning);
+        this.expired = expired;
     }
 
     public void register(Routes routes) {
@@ -96,7 +96,7 @@ public final class ScanHandler {
             return;
         }
         reading++;
-        long dropMillis = node.time().dropMillis();
+        ExpiredValues.Mark mark = expired.mark();
         Span span = new Span(
                 request.first(),
                 Optional.of(request.afterKey()).filter(key -> key.length > 0),
@@ -110,7 +110,7 @@ public final class ScanHandler {
                 span,
                 sliceBytes,
                 Completion.of(
-                        page -> expired.drop(keyspace, page.entries(), dropMillis, entries -> {
+                        page -> expired.drop(keyspace, page.entries(), mark, entries -> {
                             reading--;
                             pacer.charge(
                                     Page.bytesOf(entries) + (long) Budget.RECORD_BYTES * entries.size() - sliceBytes);

@@ -21,7 +21,10 @@ import io.annulus.api.OutcomeUnknownException;
 import io.annulus.api.ReadOptions;
 import io.annulus.api.WriteFate;
 import io.annulus.api.WriteOptions;
+import io.annulus.api.bulk.Chunk;
 import io.annulus.api.bulk.Cursor;
+import io.annulus.api.bulk.Item;
+import io.annulus.api.ring.Token;
 import io.annulus.rig.sim.SimulatedRing;
 import io.annulus.simulator.SimulatedWorld;
 import io.annulus.spi.consensus.BallotReply;
@@ -32,6 +35,8 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -109,6 +114,43 @@ class ExpiredConsensusTest {
         ring.put(1, KEY, "new", BRIEF);
 
         assertEquals(0, values.get());
+    }
+
+    /** Node 3 is slightly behind and renews the value, while node 1 iterates. Both reach only node 2, whose clock steps back. */
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3})
+    void aValueThatAnIterationFoundExpiredIsNotRenewedWhenClocksStepBack(long seed) {
+        SimulatedRing ring = ordinary(3, DECIDED).start();
+        Random random = new Random(seed);
+        Duration behind = Duration.ofMillis(-80);
+        ring.node(3).skewWall(behind);
+        ring.world.network().partition(ring.machines(List.of(1)), ring.machines(List.of(3)));
+        ring.seconds(20);
+        int missed = 0;
+        int renewed = 0;
+
+        for (int attempt = 0; attempt < 300; attempt++) {
+            ring.put(2, KEY, "old", WriteOptions.defaults().withTtlMillis(200));
+            ring.world.runFor(Duration.ofMillis(210));
+            CompletionStage<Chunk<Item>> page =
+                    ring.keyspace(1).iterate(Cursor.start().at(Token.of(KEY), new byte[0]), ReadOptions.quorum());
+            ring.world.runFor(Duration.ofNanos(random.nextInt(100_000)));
+            CompletionStage<Boolean> renewal = ring.keyspace(3)
+                    .compareAndSet(KEY, Expected.value(bytes("old")), Optional.of(KEY), WriteOptions.defaults())
+                    .thenApply(result -> result.applied());
+            ring.world.runFor(Duration.ofNanos(random.nextInt(1_500_000)));
+            ring.node(2).skewWall(behind);
+
+            boolean isMissed = ring.await(page).items().isEmpty();
+            boolean isRenewed = ring.await(renewal);
+
+            assertFalse(isMissed && isRenewed, "attempt " + attempt);
+            missed += isMissed ? 1 : 0;
+            renewed += isRenewed ? 1 : 0;
+            ring.node(2).skewWall(Duration.ZERO);
+        }
+
+        assertTrue(missed > 0 && renewed > 0, missed + " missed, " + renewed + " renewed");
     }
 
     @Test
