@@ -348,6 +348,9 @@ final class Proposer extends Underway {
             if (node.ring().epoch() != placement.epoch() || node.millisSince(beginNanos) > Votes.PHASE_MILLIS) {
                 // The ring has changed, or this node was paused for longer than repair allows a promise to count.
                 retry();
+            } else if (!time.mayJudge(List.of(), waiting)) {
+                // The time came into doubt while a function ran, and a TTL would count from 0.
+                retry();
             } else {
                 state = state.to(State.PROPOSING);
                 AcceptorState proposal = new AcceptorState(ballot, ballot, shortage.propose(batch, stored, ballot));

@@ -26,7 +26,7 @@ record RoundTime(NodeContext node, KeyspaceState keyspace, byte[] key) {
         }
         boolean expires = states.stream().anyMatch(each -> each.value().at(Long.MAX_VALUE) != each.value());
         List<Pending> blocked = waiting.stream()
-                .filter(pending -> expires || pending.command.lifetime().setsExpiry())
+                .filter(pending -> expires || pending.lifetime().setsExpiry())
                 .toList();
         refuseOverdue(blocked);
         return blocked.isEmpty();

@@ -1,5 +1,6 @@
 package io.annulus.itests.scenario.purge;
 
+import static io.annulus.rig.sim.TestData.bytes;
 import static io.annulus.rig.sim.TestData.key;
 import static io.annulus.rig.sim.TestData.texts;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -395,6 +396,23 @@ class ExpiryUnderWrongClocksTest {
 
         assertRefused(store.keyspace(1).update(key(2), expiring));
         store.await(store.keyspace(1).update(key(2), lasting));
+    }
+
+    @Test
+    void aDoubtThatBeginsDuringAFunctionDoesNotEndItsValue() {
+        start("linearizable", 3, StoreKind.MAP);
+
+        store.await(store.keyspace(1)
+                .update(
+                        KEY,
+                        values -> {
+                            store.node(1).clock().confirmed().setDoubted(true);
+                            return Optional.of(bytes("b"));
+                        },
+                        ReadOptions.defaults(),
+                        FOR_AN_HOUR));
+
+        assertEquals(List.of("b"), read(2));
     }
 
     @Test
