@@ -138,7 +138,6 @@ final class RequestPath {
     final NodeLeases leases;
     final Consensus consensus;
     final Cutoffs cutoffs;
-    private final ExpiredValues expired;
     final InheritedHints inherited;
     final PurgeHorizon horizon;
     final PurgedTimes purged;
@@ -198,10 +197,10 @@ final class RequestPath {
         WriteIds writeIds = new WriteIds(runtime.time(), runtime.random().nextLong(), config.writeIdBytes());
         discards = new Discards(runtime);
         localReads = new LocalReads(node, local, maintenance, versioning, writeIds);
-        cutoffs = new Cutoffs(node, versioning, new BallotFloors(storage.system()));
-        expired = new ExpiredValues(node, local, versioning);
+        cutoffs = new Cutoffs(
+                node, versioning, new BallotFloors(storage.system()), new ExpiredValues(node, local, versioning));
         leases = new NodeLeases(node, environment.rings(), storage);
-        consensus = new Consensus(node, newVoteRecords(), local, cutoffs, expired, retention, leases, admission);
+        consensus = new Consensus(node, newVoteRecords(), local, cutoffs, retention, leases, admission);
         operations = new Operations(node, admission, discards::count, writeIds);
         pages = new Pages(node, reads, consensus, versioning);
         protocols = newProtocols(writeIds);
@@ -343,7 +342,7 @@ final class RequestPath {
         reads.register(routes);
         outcomes.register(routes);
         consensus.register(routes);
-        new ScanHandler(node, local, environment.versioning(), expired).register(routes);
+        new ScanHandler(node, local, environment.versioning(), cutoffs.expired()).register(routes);
         new OutlineHandler(node, local, environment.versioning()).register(routes);
         new FeedHandler(node, local, environment.versioning(), changes).register(routes);
         handoff.register(routes);

@@ -70,13 +70,7 @@ final class Acceptor {
     private final Map<Key, Turns> turns = new HashMap<>();
     private final Map<Key, Grant> grants = new LinkedHashMap<>();
 
-    Acceptor(
-            NodeContext node,
-            LocalReplica local,
-            VoteRecords votes,
-            Cutoffs cutoffs,
-            ExpiredValues expired,
-            NodeLeases leases) {
+    Acceptor(NodeContext node, LocalReplica local, VoteRecords votes, Cutoffs cutoffs, NodeLeases leases) {
         this.votes = votes;
         this.leases = leases;
         this.node = node;
@@ -84,7 +78,7 @@ final class Acceptor {
         this.records = votes.format();
         this.floors = cutoffs.floors();
         this.cutoffs = cutoffs;
-        this.expired = expired;
+        this.expired = cutoffs.expired();
     }
 
     void onRequest(Sender from, BallotRequest request) {

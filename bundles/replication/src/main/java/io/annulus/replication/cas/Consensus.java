@@ -13,7 +13,6 @@ import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Retention;
 import io.annulus.replication.context.Routes;
 import io.annulus.replication.expiry.Cutoffs;
-import io.annulus.replication.expiry.ExpiredValues;
 import io.annulus.replication.lease.NodeLeases;
 import io.annulus.replication.load.Admission;
 import io.annulus.replication.replica.BallotFloors;
@@ -49,7 +48,6 @@ public final class Consensus {
             VoteRecords votes,
             LocalReplica local,
             Cutoffs cutoffs,
-            ExpiredValues expired,
             Retention retention,
             NodeLeases leases,
             Admission admission) {
@@ -57,7 +55,7 @@ public final class Consensus {
         this.leases = leases;
         this.node = node;
 
-        this.acceptor = new Acceptor(node, local, votes, cutoffs, expired, leases);
+        this.acceptor = new Acceptor(node, local, votes, cutoffs, leases);
         this.floors = cutoffs.floors();
         this.retention = retention;
         this.ballots = new Ballots(node.runtime().random());

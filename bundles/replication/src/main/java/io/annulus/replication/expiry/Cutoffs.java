@@ -16,12 +16,14 @@ public final class Cutoffs {
     private final NodeContext node;
     private final RecordFormat records;
     private final BallotFloors floors;
+    private final ExpiredValues expired;
     private final Map<String, Cutoff> byKeyspace = new TreeMap<>();
 
     /** Written on the event loop, read by any thread. */
     private volatile List<String> stalled = List.of();
 
-    public Cutoffs(NodeContext node, RecordFormat records, BallotFloors floors) {
+    public Cutoffs(NodeContext node, RecordFormat records, BallotFloors floors, ExpiredValues expired) {
+        this.expired = expired;
         this.node = node;
         this.records = records;
         this.floors = floors;
@@ -29,6 +31,10 @@ public final class Cutoffs {
 
     public BallotFloors floors() {
         return floors;
+    }
+
+    public ExpiredValues expired() {
+        return expired;
     }
 
     /** Call it whenever a keyspace gets a definition. */

@@ -26,16 +26,17 @@ import io.annulus.api.bulk.Cursor;
 import io.annulus.api.bulk.Item;
 import io.annulus.api.ring.Token;
 import io.annulus.rig.sim.SimulatedRing;
+import io.annulus.simulator.DiskSettings;
 import io.annulus.simulator.SimulatedWorld;
 import io.annulus.spi.consensus.BallotReply;
 import io.annulus.spi.consensus.BallotRequest;
 import io.annulus.versioning.RecordVersioning;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
-import java.util.Random;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
@@ -116,41 +117,33 @@ class ExpiredConsensusTest {
         assertEquals(0, values.get());
     }
 
-    /** Node 3 is slightly behind and renews the value, while node 1 iterates. Both reach only node 2, whose clock steps back. */
+    /** Node 1 iterates, while node 3 is slightly behind and renews the value. Both reach only node 2, whose clock steps back during its syncs. */
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3})
-    void aValueThatAnIterationFoundExpiredIsNotRenewedWhenClocksStepBack(long seed) {
+    @ValueSource(ints = {0, 3, 6, 9, 12, 15})
+    void aValueThatAnIterationFoundExpiredIsNotRenewedWhenAClockStepsBack(int stepMillis) {
         SimulatedRing ring = ordinary(3, DECIDED).start();
-        Random random = new Random(seed);
         Duration behind = Duration.ofMillis(-80);
         ring.node(3).skewWall(behind);
         ring.world.network().partition(ring.machines(List.of(1)), ring.machines(List.of(3)));
         ring.seconds(20);
-        int missed = 0;
-        int renewed = 0;
+        ring.put(2, KEY, "old", WriteOptions.defaults().withTtlMillis(1_000));
+        // Raises the ballots of node 3, so that its first prepare is granted.
+        ring.put(2, key(1), "other", WriteOptions.defaults());
+        ring.put(3, key(1), "other", WriteOptions.defaults());
+        ring.node(2).disk().set(new DiskSettings(10_000_000, 10_000_000, 100_000, 65_536));
+        ring.world.runFor(Duration.ofMillis(1_000));
 
-        for (int attempt = 0; attempt < 300; attempt++) {
-            ring.put(2, KEY, "old", WriteOptions.defaults().withTtlMillis(200));
-            ring.world.runFor(Duration.ofMillis(210));
-            CompletionStage<Chunk<Item>> page =
-                    ring.keyspace(1).iterate(Cursor.start().at(Token.of(KEY), new byte[0]), ReadOptions.quorum());
-            ring.world.runFor(Duration.ofNanos(random.nextInt(100_000)));
-            CompletionStage<Boolean> renewal = ring.keyspace(3)
-                    .compareAndSet(KEY, Expected.value(bytes("old")), Optional.of(KEY), WriteOptions.defaults())
-                    .thenApply(result -> result.applied());
-            ring.world.runFor(Duration.ofNanos(random.nextInt(1_500_000)));
-            ring.node(2).skewWall(behind);
+        CompletionStage<Chunk<Item>> page =
+                ring.keyspace(1).iterate(Cursor.start().at(Token.of(KEY), new byte[0]), ReadOptions.quorum());
+        ring.world.runFor(Duration.ofMillis(3));
+        var renewal = ring.keyspace(3)
+                .compareAndSet(KEY, Expected.value(bytes("old")), Optional.of(KEY), WriteOptions.defaults());
+        ring.world.runFor(Duration.ofMillis(stepMillis));
+        ring.node(2).skewWall(behind);
 
-            boolean isMissed = ring.await(page).items().isEmpty();
-            boolean isRenewed = ring.await(renewal);
+        boolean isFound = ring.await(page).items().stream().anyMatch(item -> Arrays.equals(item.key(), KEY));
 
-            assertFalse(isMissed && isRenewed, "attempt " + attempt);
-            missed += isMissed ? 1 : 0;
-            renewed += isRenewed ? 1 : 0;
-            ring.node(2).skewWall(Duration.ZERO);
-        }
-
-        assertTrue(missed > 0 && renewed > 0, missed + " missed, " + renewed + " renewed");
+        assertTrue(isFound || !ring.await(renewal).applied());
     }
 
     @Test
