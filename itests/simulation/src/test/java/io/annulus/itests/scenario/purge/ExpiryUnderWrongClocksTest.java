@@ -18,13 +18,19 @@ import io.annulus.api.bulk.Chunk;
 import io.annulus.api.bulk.Cursor;
 import io.annulus.api.bulk.Item;
 import io.annulus.api.runtime.Cancellable;
+import io.annulus.api.runtime.NodeRuntime;
 import io.annulus.itests.simulation.StoreKind;
 import io.annulus.rig.sim.SimulatedRing;
+import io.annulus.simulator.SimulatedNode;
 import io.annulus.spi.consensus.TimedMerge;
+import io.annulus.spi.time.ConfirmedTime;
+import io.annulus.testkit.wiring.Seams;
 import io.annulus.versioning.RecordVersioning;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -400,13 +406,24 @@ class ExpiryUnderWrongClocksTest {
 
     @Test
     void aDoubtThatBeginsDuringAFunctionDoesNotEndItsValue() {
-        start("linearizable", 3, StoreKind.MAP);
+        Map<SimulatedNode, ConfirmedTime> times = new HashMap<>();
+        store = SimulatedRing.of(3)
+                .set("annulus.keyspace-" + SimulatedRing.KEYSPACE + "/mode", "linearizable")
+                .seams(new Seams() {
+                    @Override
+                    public NodeRuntime runtime(SimulatedNode node, NodeRuntime real) {
+                        times.put(node, real.clock().confirmed());
+                        return real;
+                    }
+                })
+                .start();
+        store.put(1, KEY, "a", FOR_AN_HOUR);
 
         store.await(store.keyspace(1)
                 .update(
                         KEY,
                         values -> {
-                            store.node(1).clock().confirmed().setDoubted(true);
+                            times.get(store.node(1)).setDoubted(true);
                             return Optional.of(bytes("b"));
                         },
                         ReadOptions.defaults(),
