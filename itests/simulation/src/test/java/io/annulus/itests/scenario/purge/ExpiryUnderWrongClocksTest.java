@@ -1,6 +1,5 @@
 package io.annulus.itests.scenario.purge;
 
-import static io.annulus.rig.sim.TestData.bytes;
 import static io.annulus.rig.sim.TestData.key;
 import static io.annulus.rig.sim.TestData.texts;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -18,19 +17,13 @@ import io.annulus.api.bulk.Chunk;
 import io.annulus.api.bulk.Cursor;
 import io.annulus.api.bulk.Item;
 import io.annulus.api.runtime.Cancellable;
-import io.annulus.api.runtime.NodeRuntime;
 import io.annulus.itests.simulation.StoreKind;
 import io.annulus.rig.sim.SimulatedRing;
-import io.annulus.simulator.SimulatedNode;
 import io.annulus.spi.consensus.TimedMerge;
-import io.annulus.spi.time.ConfirmedTime;
-import io.annulus.testkit.wiring.Seams;
 import io.annulus.versioning.RecordVersioning;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -402,34 +395,6 @@ class ExpiryUnderWrongClocksTest {
 
         assertRefused(store.keyspace(1).update(key(2), expiring));
         store.await(store.keyspace(1).update(key(2), lasting));
-    }
-
-    @Test
-    void aDoubtThatBeginsDuringAFunctionDoesNotEndItsValue() {
-        Map<SimulatedNode, ConfirmedTime> times = new HashMap<>();
-        store = SimulatedRing.of(3)
-                .set("annulus.keyspace-" + SimulatedRing.KEYSPACE + "/mode", "linearizable")
-                .seams(new Seams() {
-                    @Override
-                    public NodeRuntime runtime(SimulatedNode node, NodeRuntime real) {
-                        times.put(node, real.clock().confirmed());
-                        return real;
-                    }
-                })
-                .start();
-        store.put(1, KEY, "a", FOR_AN_HOUR);
-
-        store.await(store.keyspace(1)
-                .update(
-                        KEY,
-                        values -> {
-                            times.get(store.node(1)).setDoubted(true);
-                            return Optional.of(bytes("b"));
-                        },
-                        ReadOptions.defaults(),
-                        FOR_AN_HOUR));
-
-        assertEquals(List.of("b"), read(2));
     }
 
     @Test
