@@ -65,6 +65,10 @@ final class Batch {
         return !updates.isEmpty() || commands.stream().anyMatch(pending -> pending.command.writes());
     }
 
+    boolean needsRound() {
+        return writes() || commands.stream().anyMatch(pending -> pending.needsRound);
+    }
+
     /** Those that no earlier round has proposed. */
     List<Pending> unproposed() {
         List<Pending> all = new ArrayList<>(commands);

@@ -122,17 +122,37 @@ public final class Consensus {
                             + " has expired: its write may have been applied, deleted and purged. Read the key, and use a new write id.",
                     Receipt.none(0));
         }
+        add(
+                keyspace,
+                command.function().isPresent()
+                        ? new PendingFunction(node, command, deadline, completion)
+                        : new PendingCommand(node, command, deadline, ballots, completion));
+    }
+
+    /** Reads a key by a round above this ballot. A value that a minority has accepted under it is then decided, or can never be. */
+    public void settle(
+            KeyspaceState keyspace, byte[] key, KeyBallot open, int timeoutMillis, Completion<KeyOutcome> completion) {
+        node.ring().place(keyspace, Token.of(key));
+        ballots.sawIn(node.ring().epoch(), open.number());
+        Pending read = new PendingCommand(
+                node,
+                KeyCommand.read(key, Optional.empty()),
+                new Deadline(node.now(), timeoutMillis),
+                ballots,
+                completion);
+        read.needsRound = true;
+        add(keyspace, read);
+    }
+
+    private void add(KeyspaceState keyspace, Pending pending) {
         ballots.sawIn(node.ring().epoch(), floors.highest(keyspace.name()));
-        Key key = new Key(keyspace.wireName(), ByteBuffer.wrap(command.key()));
+        byte[] name = pending.command.key();
+        Key key = new Key(keyspace.wireName(), ByteBuffer.wrap(name));
         proposers
                 .computeIfAbsent(
                         key,
-                        any -> new Proposer(
-                                node, shared, keyspace, command.key(), this::overload, () -> proposers.remove(key)))
-                .add(
-                        command.function().isPresent()
-                                ? new PendingFunction(node, command, deadline, completion)
-                                : new PendingCommand(node, command, deadline, ballots, completion));
+                        any -> new Proposer(node, shared, keyspace, name, this::overload, () -> proposers.remove(key)))
+                .add(pending);
     }
 
     /** A state with a decided value that loses to every state in which an acceptor holds that value or a later one. Empty if nothing was written. */

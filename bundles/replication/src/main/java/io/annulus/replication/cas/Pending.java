@@ -28,6 +28,9 @@ abstract sealed class Pending permits PendingCommand, PendingFunction {
 
     OptionalLong applied = OptionalLong.empty();
 
+    /** Whether it is a read that takes a round even if a majority shows one value. */
+    boolean needsRound;
+
     private final Completion<KeyOutcome> completion;
     private boolean isEnded;
 

@@ -231,7 +231,7 @@ final class Proposer extends Underway {
         shortage.onStates(states);
         if (shortage.exists() && waiting.stream().allMatch(Pending::isEnded)) {
             stop();
-        } else if (isDecided && !batch.writes()) {
+        } else if (isDecided && !batch.needsRound()) {
             batch.applyTo(first.value(), KeyBallot.NONE);
             finish();
         } else {
@@ -319,7 +319,7 @@ final class Proposer extends Underway {
             }
             pause = node.after(READS_MILLIS, this::whileCalling);
             List<Pending> reads = waiting.stream()
-                    .filter(pending -> !pending.command.writes() && !pending.isEnded())
+                    .filter(pending -> !pending.command.writes() && !pending.needsRound && !pending.isEnded())
                     .toList();
             if (!isReading && !reads.isEmpty()) {
                 isReading = true;

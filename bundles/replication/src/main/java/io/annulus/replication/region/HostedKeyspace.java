@@ -14,6 +14,7 @@ import io.annulus.api.storage.Entry;
 import io.annulus.api.storage.Table;
 import io.annulus.replication.cas.Consensus;
 import io.annulus.replication.cas.KeyCommand;
+import io.annulus.replication.cas.KeyOutcome;
 import io.annulus.replication.context.KeyspaceState;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.read.GetCommand;
@@ -203,13 +204,24 @@ public final class HostedKeyspace implements LinkedKeyspace {
                                 || decided.version() == held.value().version()
                         ? Optional.of(record)
                         : Consensus.leastStateOf(decided).map(records::encode));
+        Completion<KeyOutcome> settled = Completions.then(completion, outcome -> choose.accept(outcome.seen()));
+        // Any later read could still decide a newer value that only this owner holds, although the copy has caught up.
+        Completion<KeyOutcome> read = Completions.then(completion, outcome -> {
+            if (!held.accepted().equals(KeyBallot.NONE)
+                    && held.value().version() > outcome.seen().version()) {
+                start(completion, () -> parts.consensus()
+                        .settle(keyspace, key, held.accepted(), TIMEOUT_MILLIS, settled));
+            } else {
+                settled.onResult(outcome);
+            }
+        });
+        start(completion, () -> parts.consensus()
+                .submit(keyspace, KeyCommand.read(key, Optional.empty()), TIMEOUT_MILLIS, read));
+    }
+
+    private static void start(Completion<?> completion, Runnable command) {
         try {
-            parts.consensus()
-                    .submit(
-                            keyspace,
-                            KeyCommand.read(key, Optional.empty()),
-                            TIMEOUT_MILLIS,
-                            Completions.then(completion, outcome -> choose.accept(outcome.seen())));
+            command.run();
         } catch (AnnulusException e) {
             completion.onFailure(e);
         }
