@@ -51,6 +51,7 @@ public final class NodeRing {
         formation = new RingFormation(settings, runtime, messenger, membership, storage, config);
         elector = new Elector(messenger, storage.system(), new RingInUse(), runtime.time()::nanos);
         formation.alsoTell(elector::trouble);
+        formation.fence().recallVoteWith(() -> elector.accepted().map(RingCodec::decode));
         election = new Election(runtime, messenger);
         restore = new RestoreVote(runtime, membership, formation);
         agreement = new Agreement(runtime, formation, election, restore);

@@ -9,6 +9,7 @@ import io.annulus.api.runtime.Sender;
 import io.annulus.ring.witness.DirectoryGuard;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Keeps apart the histories that a {@link Recovery} or one of the {@link Restores} has forked: decides which received rings count, and whether this
@@ -42,12 +43,18 @@ final class RingFence {
     /** The ring with which a restored node has started. */
     private Optional<EvenRing> restored = Optional.empty();
 
+    private Supplier<Optional<RingValue>> accepted = Optional::empty;
     private boolean lacksArcs;
     private long discardedEpoch;
 
     RingFence(DirectoryGuard directory, Membership membership) {
         this.directory = directory;
         this.membership = membership;
+    }
+
+    /** @param vote gives the ring that this node has accepted as the next one */
+    void recallVoteWith(Supplier<Optional<RingValue>> vote) {
+        accepted = vote;
     }
 
     /** Takes a ring of this cluster, which may change the {@link #refusal}. */
@@ -95,7 +102,7 @@ final class RingFence {
         if (byOrder != Action.ADOPT) {
             return byOrder;
         }
-        if (mayBeClone(from, received, own)) {
+        if (mayBeClone(from, received, own) && !hasVotedForRestoreOf(received)) {
             return Action.IGNORE;
         }
         // An owner that was left out may hold the only copy of the newer data. Its marks make the restored nodes
@@ -163,6 +170,11 @@ final class RingFence {
                                         .node()
                                         .equals(membership.self().node())
                                 && isAt(own, view.member().node(), view.member().endpoint()));
+    }
+
+    /** A clone's restore gets no votes from its original. A voter may have ended its own restore early, on the record of a previous one in a later snapshot. */
+    private boolean hasVotedForRestoreOf(RingValue received) {
+        return accepted.get().filter(ring -> !Restores.differ(ring, received)).isPresent();
     }
 
     void use(RingValue next) {

@@ -66,6 +66,11 @@ public final class Elector {
         return trouble.filter(any -> nanos.getAsLong() - failedNanos < TROUBLE_NANOS);
     }
 
+    /** The ring that this node has accepted as the successor of the one in use. It need not have been chosen. */
+    public Optional<byte[]> accepted() {
+        return Optional.of(vote.ring()).filter(ring -> ring.length > 0 && vote.epoch() == decided.epoch() + 1);
+    }
+
     private void onMessage(Sender from, Message message) {
         RingVoteRequest request = (RingVoteRequest) message;
         long next = decided.epoch() + 1;
