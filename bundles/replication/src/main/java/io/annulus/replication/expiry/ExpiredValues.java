@@ -17,7 +17,7 @@ import java.util.function.Consumer;
  * decided without a round, and no clock can bring the value back. Event loop only.
  *
  * <p>A scan may miss a promise that is on its way to the disk, and the promise may miss the scan's drop. Usually the value has then expired for the
- * promise too. If the drop time has fallen in between, the promise reads the value again, and the scans that are under way report no drop.
+ * promise too. If the drop time has fallen in between, the promise reads the value again, and running scans report no drop.
  */
 public final class ExpiredValues {
 
