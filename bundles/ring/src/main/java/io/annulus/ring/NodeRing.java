@@ -85,6 +85,7 @@ public final class NodeRing {
         disposable.start();
         formation.start();
         formation.ring().ifPresent(copyNote::store);
+        restore.forgetEarlierRecord(elector);
         restore.start(agreement);
         removal.start();
         mover.start(() -> {

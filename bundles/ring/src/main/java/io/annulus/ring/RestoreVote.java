@@ -5,6 +5,7 @@ import io.annulus.api.ring.RingState;
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.runtime.NodeRuntime;
+import io.annulus.ring.vote.Elector;
 import io.annulus.ring.witness.RingFacts;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,6 +35,18 @@ final class RestoreVote {
     void start(Agreement agreement) {
         if (formation.directoryCheck().isRestorePending()) {
             timer = runtime.loop().schedule(LOOK_NANOS, () -> look(agreement));
+        }
+    }
+
+    /** A vote in a snapshot may hold the record of an earlier restore. If it were chosen again, it would pass for the record of this one. */
+    void forgetEarlierRecord(Elector elector) {
+        if (formation.directoryCheck().isRestorePending()
+                && formation.directoryCheck().wouldRestoreAgain()
+                && elector.accepted()
+                        .map(RingCodec::decode)
+                        .filter(ring -> !isMissingIn(ring))
+                        .isPresent()) {
+            elector.forgetAccepted();
         }
     }
 
@@ -70,7 +83,9 @@ final class RestoreVote {
     /** The latest ring may have the record before it is in use. */
     private boolean isMissingIn(RingValue latest) {
         return formation.directoryCheck().isRestorePending()
-                && !Restores.differ(latest, formation.ring().orElseThrow().value());
+                && !formation
+                        .fence()
+                        .recordsRestore(latest, formation.ring().orElseThrow().value());
     }
 
     private void look(Agreement agreement) {

@@ -7,8 +7,10 @@ import io.annulus.api.cluster.NodeId;
 import io.annulus.api.ring.RingMember;
 import io.annulus.api.runtime.Sender;
 import io.annulus.ring.witness.DirectoryGuard;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /**
@@ -34,6 +36,9 @@ final class RingFence {
     private final DirectoryGuard directory;
     private final Membership membership;
 
+    /** The ids of restores that other nodes have found in their snapshots, at most one for each node. */
+    private final Set<Long> earlierRestores = new HashSet<>();
+
     /** The last ring that has given up this directory. It counts before it is stored, and even if its epoch is too low to be adopted. */
     private Optional<RingValue> excluding = Optional.empty();
 
@@ -58,7 +63,11 @@ final class RingFence {
     }
 
     /** Takes a ring of this cluster, which may change the {@link #refusal}. */
-    Action receive(Sender from, RingValue received, RingValue own) {
+    Action receive(Sender from, SentRing sent, RingValue own) {
+        RingValue received = sent.value();
+        if (sent.predatesRestore() && directory.isRestorePending()) {
+            earlierRestores.add(Restores.of(received).lastId());
+        }
         Action action =
                 directory.isRestorePending() ? whilePending(from, received, own) : byRestores(from, received, own);
         if (action != Action.ADOPT) {
@@ -172,9 +181,15 @@ final class RingFence {
                                 && isAt(own, view.member().node(), view.member().endpoint()));
     }
 
-    /** A clone's restore gets no votes from its original. A voter may have ended its own restore early, on the record of a previous one in a later snapshot. */
+    /** A clone's restore gets no votes from its original. Below feature level 4, a voter may have ended its own restore on the record of an earlier one. */
     private boolean hasVotedForRestoreOf(RingValue received) {
         return accepted.get().filter(ring -> !Restores.differ(ring, received)).isPresent();
+    }
+
+    /** Whether a ring records a restore that neither the ring in use nor another node's snapshot holds. */
+    boolean recordsRestore(RingValue next, RingValue used) {
+        return Restores.differ(next, used)
+                && !earlierRestores.contains(Restores.of(next).lastId());
     }
 
     void use(RingValue next) {
@@ -185,13 +200,14 @@ final class RingFence {
     /**
      * A node that owns nothing may follow a restore in which it had no part, but without its hints. A restored one must have the arcs that it owns.
      *
-     * @return false while the ring in use is the only durable evidence of missing arcs or a missed restore, or a crash would have the restore recorded twice;
+     * @return false while the ring in use is the only durable evidence of missing arcs or a missed restore, or a crash would have the restore recorded twice or never;
      *     gossip brings the next ring again
      */
     boolean prepareFor(EvenRing next, EvenRing used) {
         NodeId self = membership.self().node();
         if (directory.isRestorePending()) {
-            if (Restores.differ(next.value(), used.value()) && directory.wouldRestoreAgain()) {
+            if (Restores.differ(next.value(), used.value())
+                    && !directory.expectRecord(recordsRestore(next.value(), used.value()))) {
                 return false;
             }
             restored = restored.or(() -> Optional.of(used));

@@ -268,11 +268,11 @@ final class RingFormation implements RingService {
 
     private void onMessage(Sender from, Message message) {
         if (message instanceof RingReply reply) {
-            RingValue value = RingCodec.decode(reply.ring());
-            if (latest().filter(value::isForeignTo).isPresent()) {
-                refuse(from, value);
+            SentRing sent = SentRing.of(reply);
+            if (latest().filter(sent.value()::isForeignTo).isPresent()) {
+                refuse(from, sent.value());
             } else {
-                receive(from, value);
+                receive(from, sent);
             }
             return;
         }
@@ -288,9 +288,10 @@ final class RingFormation implements RingService {
         }
     }
 
-    private void receive(Sender from, RingValue value) {
+    private void receive(Sender from, SentRing sent) {
+        RingValue value = sent.value();
         RingFence.Action action =
-                latest().map(own -> fence.receive(from, value, own)).orElse(RingFence.Action.ADOPT);
+                latest().map(own -> fence.receive(from, sent, own)).orElse(RingFence.Action.ADOPT);
         if (action == RingFence.Action.ADOPT) {
             adopt(value);
         } else if (action == RingFence.Action.CORRECT && value.epoch() > epoch()) {
@@ -302,7 +303,8 @@ final class RingFormation implements RingService {
     /** Sends a node the ring in use, unless a restore has discarded it. */
     void tell(Endpoint node) {
         ring.filter(known -> !directory.isDiscarded())
-                .ifPresent(known -> messenger.send(node, new RingReply(RingCodec.encodeForTransfer(known.value()))));
+                .map(known -> new SentRing(known.value(), directory.isRestorePending()))
+                .ifPresent(sent -> messenger.send(node, sent.toReply()));
     }
 
     /** One gossip message can bring news of every founder, and each evaluation of them is linear in their number. */
@@ -373,7 +375,6 @@ final class RingFormation implements RingService {
 
     /** It goes on with its own; but where two first rings meet, a cluster may have been founded in two parts, and nobody can tell. */
     private void refuse(Sender from, RingValue value) {
-
         boolean isRival = DefinitionSteps.isAsFounded(value)
                 && latest().filter(DefinitionSteps::isAsFounded).isPresent();
         foreign.add(value, isRival, time.nanos());
@@ -405,9 +406,7 @@ final class RingFormation implements RingService {
     }
 
     private void use(EvenRing next) {
-        if (ring.filter(used -> Restores.differ(used.value(), next.value())).isPresent()) {
-            directory.endRestore();
-        }
+        ring.filter(used -> fence.recordsRestore(next.value(), used.value())).ifPresent(used -> directory.endRestore());
         directory.use(StandingCheck.facts(settings.node(), next.value()));
         ring = Optional.of(next);
         fence.use(next.value());

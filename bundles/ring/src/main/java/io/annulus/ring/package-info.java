@@ -33,6 +33,8 @@
  * <p>Format 5 is only sent and never stored or hashed. It is format 4 with the target layout as a difference: i32 members, each the i32 index
  * in the present layout, or -1 and the member; i32 reassigned arcs, each i32 arc and i32 owner; i32 quorums.
  *
+ * <p>From feature level 4 on, a node sends the byte 255 before its ring while that ring does not record the node's restore.
+ *
  * <p>The hash of a ring is the first half of the token of these bytes.
  */
 package io.annulus.ring;

@@ -71,6 +71,12 @@ public final class Elector {
         return Optional.of(vote.ring()).filter(ring -> ring.length > 0 && vote.epoch() == decided.epoch() + 1);
     }
 
+    /** Only for a vote from a snapshot, which binds nobody. If the write fails, the next vote replaces it. */
+    public void forgetAccepted() {
+        vote = Vote.none(vote.epoch()).promise(vote.promised());
+        store.write(NAME, VoteCodec.encode(vote), Completion.of(name -> trouble = Optional.empty(), this::notStored));
+    }
+
     private void onMessage(Sender from, Message message) {
         RingVoteRequest request = (RingVoteRequest) message;
         long next = decided.epoch() + 1;

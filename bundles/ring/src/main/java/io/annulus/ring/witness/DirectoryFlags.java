@@ -11,7 +11,7 @@ import java.util.OptionalLong;
 final class DirectoryFlags {
 
     enum Flag {
-        /** It was restored with all nodes, and its ring does not record that yet. The detail is {@link RingFacts#lastRestoredEpoch} of the restored ring. */
+        /** It was restored with all nodes, and its ring does not record that yet. The detail is {@link RingFacts#lastRestoredEpoch} of the stored ring, and is absent while one with an earlier record is being stored. */
         RESTORE_PENDING("restore-pending"),
         /** The others were restored without it, and it may still hold hints from before. */
         RESTORE_MISSED("restore-missed"),
@@ -82,6 +82,10 @@ final class DirectoryFlags {
             // No retry is scheduled for a flag that was changed back after a failed write.
             values.get(flag).write();
         }
+    }
+
+    boolean isSynced(Flag flag) {
+        return values.get(flag).isSynced();
     }
 
     boolean isSynced() {

@@ -106,6 +106,9 @@ public final class DirectoryGuard implements DirectoryCheck {
         if (isFirst) {
             actOnOpening(next);
         }
+        if (isRestorePending()) {
+            flags.setWith(Flag.RESTORE_PENDING, next.lastRestoredEpoch());
+        }
         if (isMoved() && !next.hasMarks() && !next.isAlone()) {
             retire("This data directory is a copy, and other nodes cannot verify a copy below feature level 2.");
         }
@@ -206,6 +209,21 @@ public final class DirectoryGuard implements DirectoryCheck {
         return flags.has(Flag.RESTORE_PENDING);
     }
 
+    /**
+     * Notes for a start after a crash what a new record in the stored ring will mean.
+     *
+     * @param isOfThisRestore false for the record of an earlier restore, from another node's snapshot
+     * @return whether that ring may be stored now
+     */
+    public boolean expectRecord(boolean isOfThisRestore) {
+        if (isOfThisRestore) {
+            flags.setWith(Flag.RESTORE_PENDING, ring.orElseThrow().lastRestoredEpoch());
+        } else {
+            flags.set(Flag.RESTORE_PENDING, true);
+        }
+        return !wouldRestoreAgain() && flags.isSynced(Flag.RESTORE_PENDING);
+    }
+
     /** The ring has recorded the restore, or a witness has disproved it. */
     public void endRestore() {
         flags.set(Flag.RESTORE_PENDING, false);
@@ -267,14 +285,14 @@ public final class DirectoryGuard implements DirectoryCheck {
     }
 
     /**
-     * Whether this node may vote on the next ring; an older state of a directory has forgotten its promises. A sole owner that votes
+     * Whether this node may vote on the next ring; an older state of a directory has forgotten its promises, and a restored one may forget its vote at the next start. A sole owner that votes
      * shows that the ring has not grown without it.
      */
     public boolean beginVote() {
         if (isMoved() && ring.filter(RingFacts::isAlone).isPresent()) {
             settle();
         }
-        return !isMoved() && !witnesses.isChecking();
+        return !isMoved() && !wouldRestoreAgain() && !witnesses.isChecking();
     }
 
     @Override

@@ -4,36 +4,135 @@ import static io.annulus.itests.scenario.UnitRing.unitRing;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.annulus.api.WriteOptions;
+import io.annulus.api.message.RingVoteReply;
+import io.annulus.api.message.Verb;
+import io.annulus.api.ring.RingState.Standing;
 import io.annulus.rig.sim.SimulatedRing;
 import io.annulus.simulator.SimulatedWorld;
+import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Only the last snapshot holds the record of an earlier restore. The other nodes take that record for the one of the second restore. */
+/** The snapshots were taken while the ring recorded an earlier restore. That record must not pass for the one of the second restore. */
 class RepeatedRestoreTest {
+
+    private SimulatedRing nodes;
 
     @ParameterizedTest
     @ValueSource(longs = {4, 5, 8, 12})
     void votersFollowTheRestoreThatANodeRecordsFromANewAddress(long seed) {
-        SimulatedRing nodes = unitRing(seed, 3).start();
-        nodes.put(1, "key", "value", WriteOptions.all());
-        nodes.backUp();
-        nodes.restoreAll();
-        nodes.until(() -> nodes.all().allMatch(nodes::serves));
-        nodes.backUp();
-        nodes.seconds(10);
-        nodes.node(3).store().backUp();
+        snapshotWithTheRecordOnNode3(seed);
         nodes.stop(1, 2, 3);
         // Nodes 1 and 2 must not record the restore before they hear of node 3.
         nodes.world.network().cut(nodes.node(1), nodes.node(2));
-        nodes.node(3)
-                .moveTo(SimulatedWorld.endpoint(13), nodes.node(3).settings().seeds());
+        move(3);
 
         nodes.restoreAll();
         nodes.seconds(30);
 
+        assertOneRing();
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3})
+    void aNodeThatMissesTheVoteFollowsOwnersAtNewAddresses(long seed) {
+        snapshotWithTheRecordOnNode3(seed);
+        nodes.stop(1, 2, 3);
+        move(2);
+        move(3);
+        nodes.drop(Verb.RING_VOTE_REQUEST);
+        nodes.restoreAll();
+        nodes.seconds(10);
+        assertEquals(1, recordsOn(1));
+        nodes.node(1).crash();
+
+        nodes.deliverAll();
+        nodes.seconds(30);
+        nodes.node(1).restart();
+        nodes.seconds(60);
+
+        assertOneRing();
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3})
+    void aLaterJoinerIsRefusedAlthoughOneSnapshotHoldsTheRecord(long seed) {
+        snapshotWithTheRecordOnNode3(seed);
+        nodes.grow();
+
+        nodes.drop(Verb.RING_VOTE_REQUEST);
+        restoreWithoutJoiner();
+        nodes.deliverAll();
+
+        assertJoinerRefused();
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3})
+    void aLaterJoinerIsRefusedAlthoughTheSnapshotsHoldVotesForTheRecord(long seed) {
+        restoreOnce(seed);
+        nodes.world
+                .network()
+                .deliverOnly((from, message) -> !(message instanceof RingVoteReply reply && reply.accepting()));
+        nodes.seconds(5);
+        assertEquals(0, recordsOn(1));
+        nodes.backUp();
+        nodes.deliverAll();
+        nodes.seconds(30);
+        nodes.grow();
+
+        restoreWithoutJoiner();
+
+        assertJoinerRefused();
+    }
+
+    private void restoreOnce(long seed) {
+        nodes = unitRing(seed, 3).start();
+        nodes.put(1, "key", "value", WriteOptions.all());
+        nodes.backUp();
+        nodes.restoreAll();
+    }
+
+    private void snapshotWithTheRecordOnNode3(long seed) {
+        restoreOnce(seed);
+        nodes.until(() -> nodes.all().allMatch(nodes::serves));
+        nodes.backUp();
+        nodes.seconds(10);
+        nodes.node(3).store().backUp();
+    }
+
+    private void move(int i) {
+        nodes.node(i)
+                .moveTo(
+                        SimulatedWorld.endpoint(10 + i),
+                        nodes.node(i).settings().seeds());
+    }
+
+    private void restoreWithoutJoiner() {
+        nodes.stop(1, 2, 3);
+        IntStream.of(1, 2, 3).mapToObj(nodes::node).forEach(node -> {
+            node.restore();
+            node.store().declareLatest();
+            node.restart();
+        });
+        nodes.seconds(10);
+    }
+
+    private int recordsOn(int i) {
+        return nodes.ring(i).agreed().under("restored/").size();
+    }
+
+    private void assertOneRing() {
         nodes.all()
                 .forEach(i -> assertEquals(nodes.ring(3).epoch(), nodes.ring(i).epoch(), "node " + i));
+        assertEquals(2, recordsOn(1));
         assertEquals("value", nodes.get(3, "key"));
+    }
+
+    private void assertJoinerRefused() {
+        nodes.seconds(60);
+        assertEquals(3, nodes.ring(1).members().size());
+        assertEquals(Standing.CONFLICT, nodes.standing(4));
+        assertEquals("value", nodes.get(1, "key"));
     }
 }

@@ -1,0 +1,35 @@
+package io.annulus.ring;
+
+import io.annulus.api.admin.FeatureLevel;
+import io.annulus.api.message.RingReply;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+
+/**
+ * The content of a {@link RingReply}.
+ *
+ * @param predatesRestore whether the sender was restored with all nodes, and this ring does not record that; sent from feature level 4 on
+ */
+record SentRing(RingValue value, boolean predatesRestore) {
+
+    /** Precedes the ring, whose first byte is a positive format number. */
+    private static final byte PREDATES_RESTORE = -1;
+
+    static SentRing of(RingReply reply) {
+        byte[] bytes = reply.ring();
+        return bytes.length > 0 && bytes[0] == PREDATES_RESTORE
+                ? new SentRing(RingCodec.decode(Arrays.copyOfRange(bytes, 1, bytes.length)), true)
+                : new SentRing(RingCodec.decode(bytes), false);
+    }
+
+    RingReply toReply() {
+        byte[] ring = RingCodec.encodeForTransfer(value);
+        if (!predatesRestore || value.level() < FeatureLevel.FOURTH) {
+            return new RingReply(ring);
+        }
+        return new RingReply(ByteBuffer.allocate(1 + ring.length)
+                .put(PREDATES_RESTORE)
+                .put(ring)
+                .array());
+    }
+}
