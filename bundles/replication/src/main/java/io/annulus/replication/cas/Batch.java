@@ -66,7 +66,16 @@ final class Batch {
     }
 
     boolean needsRound() {
-        return writes() || commands.stream().anyMatch(pending -> pending.needsRound);
+        return !updates.isEmpty() || commands.stream().anyMatch(Pending::needsRound);
+    }
+
+    /** Makes the next ballot of this epoch exceed what the commands ask for. */
+    void raise(Ballots ballots, long epoch) {
+        for (Pending pending : commands) {
+            if (pending.ballotFloor.isPresent()) {
+                ballots.sawIn(epoch, pending.ballotFloor.getAsLong());
+            }
+        }
     }
 
     /** Those that no earlier round has proposed. */

@@ -28,6 +28,7 @@ import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** Runs the operations of linearizable keyspaces. Any node proposes, and each owner is an acceptor. Owned by the event loop. */
 public final class Consensus {
@@ -133,14 +134,13 @@ public final class Consensus {
     public void settle(
             KeyspaceState keyspace, byte[] key, KeyBallot open, int timeoutMillis, Completion<KeyOutcome> completion) {
         node.ring().place(keyspace, Token.of(key));
-        ballots.sawIn(node.ring().epoch(), open.number());
         Pending read = new PendingCommand(
                 node,
                 KeyCommand.read(key, Optional.empty()),
                 new Deadline(node.now(), timeoutMillis),
                 ballots,
                 completion);
-        read.needsRound = true;
+        read.ballotFloor = OptionalLong.of(open.number());
         add(keyspace, read);
     }
 

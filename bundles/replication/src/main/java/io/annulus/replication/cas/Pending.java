@@ -28,8 +28,8 @@ abstract sealed class Pending permits PendingCommand, PendingFunction {
 
     OptionalLong applied = OptionalLong.empty();
 
-    /** Whether it is a read that takes a round even if a majority shows one value. */
-    boolean needsRound;
+    /** For a read that takes a round even if a majority shows one value: the number that its ballot must exceed. */
+    OptionalLong ballotFloor = OptionalLong.empty();
 
     private final Completion<KeyOutcome> completion;
     private boolean isEnded;
@@ -46,6 +46,10 @@ abstract sealed class Pending permits PendingCommand, PendingFunction {
 
     /** Whether a proposal with its write, or with an earlier one of the same id, may have reached an owner. */
     abstract boolean isProposed();
+
+    final boolean needsRound() {
+        return command.writes() || ballotFloor.isPresent();
+    }
 
     boolean isEnded() {
         return isEnded;

@@ -241,6 +241,7 @@ final class Proposer extends Underway {
     }
 
     private void prepare() {
+        batch.raise(ballots, placement.epoch());
         Optional<KeyBallot> ballot = ballots.next(placement.epoch(), pace.failures(), batch.lowerVersions());
         if (ballot.isEmpty() || !time.mayPrepare(waiting)) {
             retry();
@@ -319,7 +320,7 @@ final class Proposer extends Underway {
             }
             pause = node.after(READS_MILLIS, this::whileCalling);
             List<Pending> reads = waiting.stream()
-                    .filter(pending -> !pending.command.writes() && !pending.needsRound && !pending.isEnded())
+                    .filter(pending -> !pending.needsRound() && !pending.isEnded())
                     .toList();
             if (!isReading && !reads.isEmpty()) {
                 isReading = true;

@@ -67,7 +67,7 @@ final class Shortage {
         refusal = Optional.of(phase).filter(Phase::lacksSpace);
         refusesUpdates = addsValue;
         // Reads may need no ballot once the writes are gone.
-        refuse(isReserveSpent ? pending -> pending.command.writes() || !batch.writes() : this::needsRoom);
+        refuse(isReserveSpent ? pending -> pending.needsRound() || !batch.needsRound() : this::needsRoom);
     }
 
     void end() {
