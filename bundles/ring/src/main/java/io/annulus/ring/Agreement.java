@@ -154,6 +154,10 @@ final class Agreement {
             formation.whereabouts().voters(agreed).electors().forEach(elector -> formation.tell(elector.endpoint()));
             end(completion -> completion.onResult(agreed));
         } else if (leftNanos() > 0) {
+            if (formation.latest().orElseThrow().epoch() < agreed.epoch()) {
+                // The ring had to wait for another write, and no other node has it yet.
+                formation.adopt(agreed);
+            }
             runtime.loop().schedule(LOOK_NANOS, () -> completeOnceInUse(agreed));
         } else {
             fail(new IllegalStateException("The change was agreed, but this node cannot store the ring of epoch "

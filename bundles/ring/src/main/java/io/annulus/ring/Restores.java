@@ -24,7 +24,8 @@ record Restores(NavigableMap<Long, Fork> forks) {
         NavigableMap<Long, Fork> forks = new TreeMap<>();
         ring.agreed().under(PREFIX).forEach((id, text) -> {
             String[] epochs = text.split(" ");
-            forks.put(Long.parseLong(id), new Fork(Long.parseLong(epochs[0]), Long.parseLong(epochs[1])));
+            Fork fork = new Fork(Long.parseLong(id), Long.parseLong(epochs[0]), Long.parseLong(epochs[1]));
+            forks.put(fork.id(), fork);
         });
         return new Restores(forks);
     }

@@ -186,6 +186,13 @@ final class RingFence {
         return accepted.get().filter(ring -> !Restores.differ(ring, received)).isPresent();
     }
 
+    /** Empty if a restore has discarded this node's ring. */
+    Optional<SentRing> toSend(RingValue used) {
+        return directory.isDiscarded()
+                ? Optional.empty()
+                : Optional.of(new SentRing(used, directory.isRestorePending()));
+    }
+
     /** Whether a ring records a restore that neither the ring in use nor another node's snapshot holds. */
     boolean recordsRestore(RingValue next, RingValue used) {
         return Restores.differ(next, used)

@@ -302,9 +302,7 @@ final class RingFormation implements RingService {
 
     /** Sends a node the ring in use, unless a restore has discarded it. */
     void tell(Endpoint node) {
-        ring.filter(known -> !directory.isDiscarded())
-                .map(known -> new SentRing(known.value(), directory.isRestorePending()))
-                .ifPresent(sent -> messenger.send(node, sent.toReply()));
+        ring.flatMap(known -> fence.toSend(known.value())).ifPresent(sent -> messenger.send(node, sent.toReply()));
     }
 
     /** One gossip message can bring news of every founder, and each evaluation of them is linear in their number. */
@@ -360,7 +358,9 @@ final class RingFormation implements RingService {
 
     /** Stores a ring that was agreed on, and then uses it, unless it is an old one. */
     void adopt(RingValue value) {
-        if (value.epoch() <= Math.max(epoch(), persistingEpoch)) {
+        // The flag of a pending restore describes one stored ring at a time.
+        if (value.epoch() <= Math.max(epoch(), persistingEpoch)
+                || persistingEpoch > 0 && directory.isRestorePending()) {
             return;
         }
         EvenRing next = ring.map(used -> used.followedBy(value)).orElseGet(() -> new EvenRing(value));

@@ -11,7 +11,7 @@ import java.util.OptionalLong;
 final class DirectoryFlags {
 
     enum Flag {
-        /** It was restored with all nodes, and its ring does not record that yet. The detail is {@link RingFacts#lastRestoredEpoch} of the stored ring, and is absent while one with an earlier record is being stored. */
+        /** It was restored with all nodes, and its ring does not record that yet. The detail is {@link RingFacts#lastRestoreId} of the stored ring, and is absent while one with an earlier record is being stored. */
         RESTORE_PENDING("restore-pending"),
         /** The others were restored without it, and it may still hold hints from before. */
         RESTORE_MISSED("restore-missed"),

@@ -107,7 +107,7 @@ public final class DirectoryGuard implements DirectoryCheck {
             actOnOpening(next);
         }
         if (isRestorePending()) {
-            flags.setWith(Flag.RESTORE_PENDING, next.lastRestoredEpoch());
+            flags.setWith(Flag.RESTORE_PENDING, next.lastRestoreId());
         }
         if (isMoved() && !next.hasMarks() && !next.isAlone()) {
             retire("This data directory is a copy, and other nodes cannot verify a copy below feature level 2.");
@@ -149,10 +149,9 @@ public final class DirectoryGuard implements DirectoryCheck {
         }
         boolean isCopy = provenance == Provenance.DECLARED_LATEST || provenance == Provenance.COPIED;
         // A crash may come between storing the ring that records the restore and clearing the flag.
-        boolean isRecorded =
-                flags.detail(Flag.RESTORE_PENDING).stream().anyMatch(epoch -> epoch != first.lastRestoredEpoch());
+        boolean isRecorded = flags.detail(Flag.RESTORE_PENDING).stream().anyMatch(id -> id != first.lastRestoreId());
         if (isCopy && lineage.current().restoredWithAll() && first.hasMarks()) {
-            flags.setWith(Flag.RESTORE_PENDING, first.lastRestoredEpoch());
+            flags.setWith(Flag.RESTORE_PENDING, first.lastRestoreId());
         } else if (isCopy || isRecorded) {
             endRestore();
         }
@@ -217,7 +216,7 @@ public final class DirectoryGuard implements DirectoryCheck {
      */
     public boolean expectRecord(boolean isOfThisRestore) {
         if (isOfThisRestore) {
-            flags.setWith(Flag.RESTORE_PENDING, ring.orElseThrow().lastRestoredEpoch());
+            flags.setWith(Flag.RESTORE_PENDING, ring.orElseThrow().lastRestoreId());
         } else {
             flags.set(Flag.RESTORE_PENDING, true);
         }

@@ -92,9 +92,9 @@ public record RingFacts(
                         member.node().equals(node) && member.endpoint().equals(address));
     }
 
-    /** The epoch from which the last restore went on, or 0. */
-    long lastRestoredEpoch() {
-        return forks.isEmpty() ? 0 : forks.get(forks.size() - 1).restoredEpoch();
+    /** 0 if there was no restore. */
+    long lastRestoreId() {
+        return forks.isEmpty() ? 0 : forks.get(forks.size() - 1).id();
     }
 
     boolean isAlone() {

@@ -7,6 +7,8 @@ import io.annulus.api.WriteOptions;
 import io.annulus.api.message.RingVoteReply;
 import io.annulus.api.message.Verb;
 import io.annulus.api.ring.RingState.Standing;
+import io.annulus.api.runtime.Cancellable;
+import io.annulus.api.storage.SystemStore;
 import io.annulus.rig.sim.SimulatedRing;
 import io.annulus.simulator.SimulatedWorld;
 import java.util.stream.IntStream;
@@ -84,6 +86,27 @@ class RepeatedRestoreTest {
         restoreWithoutJoiner();
 
         assertJoinerRefused();
+    }
+
+    /** Both records go on from the same epoch. */
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3})
+    void aFlagThatOutlastsTheSecondRecordCausesNoThird(long seed) {
+        snapshotWithTheRecordOnNode3(seed);
+        Cancellable cut = nodes.isolate(3);
+        nodes.restoreAll();
+        nodes.seconds(10);
+        SystemStore system = nodes.node(3).storage().system();
+        byte[] pending = system.read("restore-pending").orElseThrow();
+        cut.cancel();
+        nodes.seconds(60);
+        long epoch = nodes.ring(3).epoch();
+
+        nodes.<String>call(3, done -> system.write("restore-pending", pending, done));
+        nodes.powerCycle(3);
+        nodes.seconds(30);
+
+        assertEquals(epoch, nodes.ring(3).epoch());
     }
 
     private void restoreOnce(long seed) {
