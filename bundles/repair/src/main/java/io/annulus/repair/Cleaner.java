@@ -56,6 +56,10 @@ final class Cleaner {
 
     private final KnownKeyspaces widest;
     private final Map<String, Attempt> attempts = new TreeMap<>();
+
+    /** The pending arcs of each keyspace that has had no attempt since the ring changed. Only for the status. */
+    private final Map<String, Integer> foundEarlier = new TreeMap<>();
+
     private Optional<Cleanup> running = Optional.empty();
 
     /** The ring at the last look, for which {@link #attempts} hold. */
@@ -90,12 +94,12 @@ final class Cleaner {
     }
 
     CleanupStatus status() {
-        Map<String, Integer> pending = new TreeMap<>();
+        Map<String, Integer> pending = new TreeMap<>(foundEarlier);
         attempts.forEach((keyspace, last) -> pending.put(keyspace, last.pending()));
         running.ifPresent(cleanup -> pending.merge(cleanup.keyspace(), cleanup.pending(), Math::max));
         String problem = attempts.values().stream()
                 .map(Attempt::problem)
-                .filter(text -> !text.isEmpty())
+                .filter(text -> !text.isEmpty() && areAttemptsCurrent())
                 .findFirst()
                 .orElse("");
         return new CleanupStatus(
@@ -106,10 +110,15 @@ final class Cleaner {
         return attempts.containsKey(keyspace) && attempts.get(keyspace).pending() > 0;
     }
 
+    private boolean areAttemptsCurrent() {
+        return lastRing.filter(environment::mayHandOverSince).isPresent();
+    }
+
     private void look() {
         timer = environment.atNextTick(LOOK_NANOS, this::look);
         widest.look(environment.keyspaces().get(), environment.agreed());
         if (running.isPresent() && !running.get().isCurrent()) {
+            foundEarlier.merge(running.get().keyspace(), running.get().pending(), Math::max);
             running.get().close();
             running = Optional.empty();
         }
@@ -120,9 +129,11 @@ final class Cleaner {
         Set<String> open = keyspaces.stream().map(Served::name).collect(Collectors.toSet());
         Set<String> names = new HashSet<>(open);
         unserved.forEach(keyspace -> names.add(keyspace.keyspace()));
-        if (ring.isEmpty() || lastRing.filter(environment::mayHandOverSince).isEmpty()) {
+        if (ring.isEmpty() || !areAttemptsCurrent()) {
+            attempts.forEach((keyspace, last) -> foundEarlier.merge(keyspace, last.pending(), Math::max));
             attempts.clear();
         }
+        foundEarlier.keySet().removeIf(keyspace -> ring.isEmpty() || !open.contains(keyspace));
         lastRing = ring;
         attempts.entrySet()
                 .removeIf(last ->
@@ -186,6 +197,7 @@ final class Cleaner {
     private void ended(Cleanup cleanup) {
         running = Optional.empty();
         dropped += cleanup.dropped().size();
+        foundEarlier.remove(cleanup.keyspace());
 
         boolean isClean = cleanup.dropped().isEmpty()
                 && cleanup.pending() == 0

@@ -154,6 +154,28 @@ class CleanupTest {
         awaitExactlyOwned(KEYS);
     }
 
+    @Test
+    void onceTheJobHasEndedTheStatusCountsItsArcsWithoutAProblem() {
+        filled(StoreKind.MAP);
+        cluster.drop(Verb.HANDOVER_REPLY);
+        cluster.change(cluster.reweighing(4, 0));
+        cluster.commit(new RingChange.Alter(new KeyspaceQuorum(KEYSPACE, 2, 2, 2)));
+        cluster.until("the next job", () -> cluster.ring(4).movement().isPresent());
+        cluster.drop(Verb.RING_VOTE_REQUEST);
+        cluster.until(
+                "the wait for the job",
+                () -> cluster.repairs(4).cleanup().problem().contains("until the job"));
+        cluster.deliverAll();
+        cluster.until("the end of the job", () -> cluster.ring(4).movement().isEmpty());
+
+        cluster.until("the drop", () -> {
+            CleanupStatus status = cluster.repairs(4).cleanup();
+            boolean isDropped = status.dropped() > 0;
+            assertTrue(isDropped || status.pending() > 0 && status.problem().isEmpty(), status.toString());
+            return isDropped;
+        });
+    }
+
     /** The movement does not wait for an old owner that is down, and its hints never arrive. */
     @Test
     void aWriteThatOnlyTheFormerOwnerAcknowledgedIsHandedOver() {
