@@ -465,7 +465,8 @@ class LateJoinerTest {
         restore(nodes);
     }
 
-    private static void restore(SimulatedRing nodes) {
+    /** Restores nodes 1 to 3, and leaves any other as it is. */
+    static void restore(SimulatedRing nodes) {
         for (int i = 1; i <= 3; i++) {
             if (nodes.node(i).isRunning()) {
                 nodes.node(i).stop();

@@ -11,7 +11,6 @@ import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.storage.SystemStore;
 import io.annulus.rig.sim.SimulatedRing;
 import io.annulus.simulator.SimulatedWorld;
-import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -63,7 +62,7 @@ class RepeatedRestoreTest {
         nodes.grow();
 
         nodes.drop(Verb.RING_VOTE_REQUEST);
-        restoreWithoutJoiner();
+        LateJoinerTest.restore(nodes);
         nodes.deliverAll();
 
         assertJoinerRefused();
@@ -83,7 +82,7 @@ class RepeatedRestoreTest {
         nodes.seconds(30);
         nodes.grow();
 
-        restoreWithoutJoiner();
+        LateJoinerTest.restore(nodes);
 
         assertJoinerRefused();
     }
@@ -129,16 +128,6 @@ class RepeatedRestoreTest {
                 .moveTo(
                         SimulatedWorld.endpoint(10 + i),
                         nodes.node(i).settings().seeds());
-    }
-
-    private void restoreWithoutJoiner() {
-        nodes.stop(1, 2, 3);
-        IntStream.of(1, 2, 3).mapToObj(nodes::node).forEach(node -> {
-            node.restore();
-            node.store().declareLatest();
-            node.restart();
-        });
-        nodes.seconds(10);
     }
 
     private int recordsOn(int i) {
