@@ -31,7 +31,6 @@ public final class NodeRing {
     private final RingOperator operator;
     private final Readmission readmission;
     private final int readmitSeconds;
-    private final CopyNote copyNote;
     private final JoinLeader joins;
     private final JoinApplicant applicant;
     private final DisposableSelf disposable;
@@ -47,7 +46,6 @@ public final class NodeRing {
             StorageEngine storage,
             RingConfig config) {
         Messenger messenger = new GuardedMessenger(transport, membership);
-        copyNote = new CopyNote(storage, runtime);
         formation = new RingFormation(settings, runtime, messenger, membership, storage, config);
         elector = new Elector(messenger, storage.system(), new RingInUse(), runtime.time()::nanos);
         formation.alsoTell(elector::trouble);
@@ -84,7 +82,6 @@ public final class NodeRing {
         election.start();
         disposable.start();
         formation.start();
-        formation.ring().ifPresent(copyNote::store);
         restore.forgetEarlierRecord(elector);
         restore.start(agreement);
         removal.start();

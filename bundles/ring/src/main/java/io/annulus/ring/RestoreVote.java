@@ -47,6 +47,7 @@ final class RestoreVote {
                         .filter(ring -> !isMissingIn(ring))
                         .isPresent()) {
             elector.forgetAccepted();
+            formation.directoryCheck().storeBeforeLineage(elector::write);
         }
     }
 

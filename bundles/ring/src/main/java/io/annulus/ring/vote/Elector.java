@@ -71,10 +71,14 @@ public final class Elector {
         return Optional.of(vote.ring()).filter(ring -> ring.length > 0 && vote.epoch() == decided.epoch() + 1);
     }
 
-    /** Only for a vote from a snapshot, which binds nobody. If the write fails, the next vote replaces it. */
+    /** Only for a vote from a snapshot, which binds nobody. A restart recalls it unless {@link #write} has succeeded. */
     public void forgetAccepted() {
         vote = Vote.none(vote.epoch()).promise(vote.promised());
-        store.write(NAME, VoteCodec.encode(vote), Completion.of(name -> trouble = Optional.empty(), this::notStored));
+    }
+
+    /** Stores the current vote. It may be repeated at any time. */
+    public void write(Completion<String> done) {
+        store.write(NAME, VoteCodec.encode(vote), done);
     }
 
     private void onMessage(Sender from, Message message) {
@@ -119,7 +123,7 @@ public final class Elector {
                 next.promised(),
                 next.accepted(),
                 accepting ? NO_RING : next.ring());
-        store.write(NAME, VoteCodec.encode(next), Completion.of(name -> stored(from, reply), this::notStored));
+        write(Completion.of(name -> stored(from, reply), this::notStored));
     }
 
     private void notStored(Throwable failure) {

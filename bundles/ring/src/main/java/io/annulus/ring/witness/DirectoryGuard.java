@@ -7,6 +7,7 @@ import io.annulus.api.message.WitnessReply;
 import io.annulus.api.message.WitnessRequest;
 import io.annulus.api.ring.RingMember;
 import io.annulus.api.runtime.Cancellable;
+import io.annulus.api.runtime.Completion;
 import io.annulus.api.runtime.Messenger;
 import io.annulus.api.runtime.NodeRuntime;
 import io.annulus.api.runtime.Sender;
@@ -24,6 +25,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /** Decides under which store id this node runs and whether that id counts, from its lineage, its ring and its witnesses. */
@@ -39,6 +41,7 @@ public final class DirectoryGuard implements DirectoryCheck {
     private final Runnable onChange;
     private final Deque<Runnable> held = new ArrayDeque<>();
     private final List<Cancellable> subscriptions = new ArrayList<>();
+    private final List<DurableValue<Boolean>> prerequisites = new ArrayList<>();
     private DurableValue<Lineage> lineage;
     private DurableValue<Marks> marks;
     private DirectoryFlags flags;
@@ -75,7 +78,9 @@ public final class DirectoryGuard implements DirectoryCheck {
      */
     public void start(boolean hasRing) {
         hadRing = hasRing;
-        lineage = new DurableValue<>(storage.lineage(), storage::replaceLineage, this::stepSoon);
+        lineage = new DurableValue<>(
+                storage.lineage(), storage::replaceLineage, this::stepSoon, () -> prerequisites.stream()
+                        .allMatch(DurableValue::isSynced));
         marks = new DurableValue<>(
                 Marks.read(storage.system()),
                 (value, done) -> storage.system().write(Marks.NAME, value.encode(), done),
@@ -138,9 +143,16 @@ public final class DirectoryGuard implements DirectoryCheck {
     /** The operator's word, or the lack of any other owner, gives a directory that was admitted before the id in the ring. */
     private void actOnOpening(RingFacts first) {
         Provenance provenance = lineage.current().provenance();
-        copiedEpoch = CopyMark.of(storage.system(), provenance, hadRing ? first.epoch() : 0, 0)
-                .map(CopyMark::epoch)
-                .orElse(0L);
+        Optional<CopyMark> copy = CopyMark.of(
+                storage.system(),
+                provenance,
+                hadRing ? first.epoch() : 0,
+                runtime.clock().millis());
+        copiedEpoch = copy.map(CopyMark::epoch).orElse(0L);
+        if (hadRing && provenance != Provenance.SETTLED) {
+            // The lineage forgets within a moment that this is a copy, and leases need that for longer.
+            storeBeforeLineage(done -> copy.orElseThrow().store(storage.system(), done));
+        }
         boolean canReclaim = lineage.current().admittedId() != Lineage.NEVER
                 && !first.namedIds().isEmpty()
                 && !first.names(storeId());
@@ -280,7 +292,9 @@ public final class DirectoryGuard implements DirectoryCheck {
                 storeId(),
                 staleness,
                 missing,
-                marks.failure().or(lineage::failure).or(flags::failure));
+                marks.failure().or(lineage::failure).or(flags::failure).or(() -> prerequisites.stream()
+                        .flatMap(write -> write.failure().stream())
+                        .findFirst()));
     }
 
     /**
@@ -357,6 +371,13 @@ public final class DirectoryGuard implements DirectoryCheck {
         return lineage.synced().restoredWithAll();
     }
 
+    /** Repeats a write until it succeeds. The stored lineage stays as it is until then, so that a start after a crash finds the same copy. Only for the start. */
+    public void storeBeforeLineage(Consumer<Completion<String>> write) {
+        DurableValue<Boolean> isDone = new DurableValue<>(false, (any, done) -> write.accept(done), this::stepSoon);
+        prerequisites.add(isDone);
+        isDone.set(true);
+    }
+
     public boolean isIdStored() {
         return lineage.synced().storeId() == storeId();
     }
@@ -397,6 +418,8 @@ public final class DirectoryGuard implements DirectoryCheck {
             return;
         }
         RingFacts facts = ring.get();
+        // A prerequisite may have held it back.
+        lineage.set(lineage.current());
         if (flags.has(Flag.ADDRESSES_UNCONFIRMED) && areAddressesConfirmed()) {
             flags.set(Flag.ADDRESSES_UNCONFIRMED, false);
             announceDistrust();
@@ -443,6 +466,7 @@ public final class DirectoryGuard implements DirectoryCheck {
         lineage.write();
         marks.write();
         flags.write();
+        prerequisites.forEach(DurableValue::write);
         witnesses.askAgain();
         step();
     }

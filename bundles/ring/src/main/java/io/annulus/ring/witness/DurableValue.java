@@ -3,6 +3,7 @@ package io.annulus.ring.witness;
 import io.annulus.api.runtime.Completion;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 
 /**
  * An immutable value that changes in memory at once and follows on disk, with one write in flight at a time.
@@ -13,6 +14,7 @@ final class DurableValue<T> {
 
     private final BiConsumer<T, Completion<String>> writer;
     private final Runnable afterWrite;
+    private final BooleanSupplier mayWrite;
     private T current;
     private T synced;
     private boolean writing;
@@ -20,6 +22,12 @@ final class DurableValue<T> {
 
     /** @param afterWrite called when a write has succeeded or failed */
     DurableValue(T stored, BiConsumer<T, Completion<String>> writer, Runnable afterWrite) {
+        this(stored, writer, afterWrite, () -> true);
+    }
+
+    /** @param mayWrite holds back writes while it is false; call {@link #set} or {@link #write} again afterwards */
+    DurableValue(T stored, BiConsumer<T, Completion<String>> writer, Runnable afterWrite, BooleanSupplier mayWrite) {
+        this.mayWrite = mayWrite;
         this.current = stored;
         this.synced = stored;
         this.writer = writer;
@@ -53,7 +61,7 @@ final class DurableValue<T> {
 
     /** Writes the value unless it is synced or being written. */
     void write() {
-        if (writing || isSynced()) {
+        if (writing || isSynced() || !mayWrite.getAsBoolean()) {
             return;
         }
         writing = true;

@@ -11,6 +11,7 @@ import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.storage.SystemStore;
 import io.annulus.rig.sim.SimulatedRing;
 import io.annulus.simulator.SimulatedWorld;
+import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -71,18 +72,25 @@ class RepeatedRestoreTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
     void aLaterJoinerIsRefusedAlthoughTheSnapshotsHoldVotesForTheRecord(long seed) {
-        restoreOnce(seed);
-        nodes.world
-                .network()
-                .deliverOnly((from, message) -> !(message instanceof RingVoteReply reply && reply.accepting()));
-        nodes.seconds(5);
-        assertEquals(0, recordsOn(1));
-        nodes.backUp();
-        nodes.deliverAll();
-        nodes.seconds(30);
+        snapshotWithVotesForTheRecord(seed);
         nodes.grow();
 
         LateJoinerTest.restore(nodes);
+
+        assertJoinerRefused();
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3})
+    void votesForTheRecordStayForgottenAfterFullDisksAndARestart(long seed) {
+        snapshotWithVotesForTheRecord(seed);
+        nodes.grow();
+        nodes.drop(Verb.RING_VOTE_REQUEST);
+        RestoreOnFullDisksTest.restoreOnFullDisks(nodes);
+
+        nodes.stop(1, 2, 3);
+        nodes.deliverAll();
+        IntStream.of(1, 2, 3).forEach(i -> nodes.node(i).restart());
 
         assertJoinerRefused();
     }
@@ -121,6 +129,18 @@ class RepeatedRestoreTest {
         nodes.backUp();
         nodes.seconds(10);
         nodes.node(3).store().backUp();
+    }
+
+    private void snapshotWithVotesForTheRecord(long seed) {
+        restoreOnce(seed);
+        nodes.world
+                .network()
+                .deliverOnly((from, message) -> !(message instanceof RingVoteReply reply && reply.accepting()));
+        nodes.seconds(5);
+        assertEquals(0, recordsOn(1));
+        nodes.backUp();
+        nodes.deliverAll();
+        nodes.seconds(30);
     }
 
     private void move(int i) {
