@@ -78,9 +78,12 @@ public final class DirectoryGuard implements DirectoryCheck {
      */
     public void start(boolean hasRing) {
         hadRing = hasRing;
-        lineage = new DurableValue<>(
-                storage.lineage(), storage::replaceLineage, this::stepSoon, () -> prerequisites.stream()
-                        .allMatch(DurableValue::isSynced));
+        lineage = new DurableValue<>(storage.lineage(), storage::replaceLineage, this::stepSoon, this::mayStoreLineage);
+        if (membership.self().storeId() != storeId()) {
+            // An earlier guard in this process took an id and never stored it.
+            messenger.changeStoreId(storeId());
+            membership.announceStoreId(storeId());
+        }
         marks = new DurableValue<>(
                 Marks.read(storage.system()),
                 (value, done) -> storage.system().write(Marks.NAME, value.encode(), done),
@@ -376,6 +379,11 @@ public final class DirectoryGuard implements DirectoryCheck {
         DurableValue<Boolean> isDone = new DurableValue<>(false, (any, done) -> write.accept(done), this::stepSoon);
         prerequisites.add(isDone);
         isDone.set(true);
+    }
+
+    private boolean mayStoreLineage() {
+        return prerequisites.isEmpty()
+                || flags.isSynced() && prerequisites.stream().allMatch(DurableValue::isSynced);
     }
 
     public boolean isIdStored() {

@@ -1,0 +1,54 @@
+package io.annulus.itests.scenario.repair;
+
+import io.annulus.api.runtime.Completion;
+import io.annulus.api.storage.StorageEngine;
+import io.annulus.api.storage.SystemStore;
+import io.annulus.simulator.SimulatedNode;
+import io.annulus.testkit.wiring.Seams;
+import java.lang.reflect.Proxy;
+import java.util.Optional;
+
+/** Fails the writes of one system value on all nodes, until it is mended. */
+final class FailingSystemValue implements Seams {
+
+    private final String failing;
+    private boolean isFailing = true;
+    private boolean hasFailed;
+
+    FailingSystemValue(String name) {
+        failing = name;
+    }
+
+    boolean hasFailed() {
+        return hasFailed;
+    }
+
+    void mend() {
+        isFailing = false;
+    }
+
+    @Override
+    public StorageEngine storage(SimulatedNode node, StorageEngine real) {
+        SystemStore system = new SystemStore() {
+            @Override
+            public Optional<byte[]> read(String name) {
+                return real.system().read(name);
+            }
+
+            @Override
+            public void write(String name, byte[] value, Completion<String> completion) {
+                if (isFailing && name.equals(failing)) {
+                    hasFailed = true;
+                    node.loop().execute(() -> completion.onFailure(new IllegalStateException("The disk is full.")));
+                } else {
+                    real.system().write(name, value, completion);
+                }
+            }
+        };
+        return (StorageEngine) Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                real.getClass().getInterfaces(),
+                (proxy, method, arguments) ->
+                        method.getName().equals("system") ? system : method.invoke(real, arguments));
+    }
+}
