@@ -8,7 +8,7 @@ import io.annulus.testkit.wiring.Seams;
 import java.lang.reflect.Proxy;
 import java.util.Optional;
 
-/** Fails the writes of one system value on all nodes, until it is mended. */
+/** Fails the writes of one system value on all nodes, until {@link #mend} is called. */
 final class FailingSystemValue implements Seams {
 
     private final String failing;
