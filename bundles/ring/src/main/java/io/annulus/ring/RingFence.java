@@ -227,7 +227,8 @@ final class RingFence {
                 && !directory.noteMissedRestore()) {
             return false;
         }
-        return !lacksArcs || directory.isIdStored();
+        // A restored directory claims the id in its ring at the start, and no witness could disprove a new one.
+        return directory.isIdStored() || !lacksArcs && !directory.wouldRestoreAgain();
     }
 
     /** Why this node must serve nothing. */

@@ -79,9 +79,9 @@ public final class DirectoryGuard implements DirectoryCheck {
     public void start(boolean hasRing) {
         hadRing = hasRing;
         lineage = new DurableValue<>(storage.lineage(), storage::replaceLineage, this::stepSoon, this::mayStoreLineage);
+        // An earlier guard in this process may have taken an id and never stored it.
+        messenger.changeStoreId(storeId());
         if (membership.self().storeId() != storeId()) {
-            // An earlier guard in this process took an id and never stored it.
-            messenger.changeStoreId(storeId());
             membership.announceStoreId(storeId());
         }
         marks = new DurableValue<>(
@@ -159,7 +159,8 @@ public final class DirectoryGuard implements DirectoryCheck {
         boolean canReclaim = lineage.current().admittedId() != Lineage.NEVER
                 && !first.namedIds().isEmpty()
                 && !first.names(storeId());
-        if (!hadRing || provenance != Provenance.SETTLED) {
+        // After a crash between storing the first ring and the flag, the lineage is still that of a new directory.
+        if (!hadRing || provenance != Provenance.SETTLED || lineage.current().equals(Lineage.created(storeId()))) {
             suspectClone();
         }
         boolean isCopy = provenance == Provenance.DECLARED_LATEST || provenance == Provenance.COPIED;
@@ -382,8 +383,7 @@ public final class DirectoryGuard implements DirectoryCheck {
     }
 
     private boolean mayStoreLineage() {
-        return prerequisites.isEmpty()
-                || flags.isSynced() && prerequisites.stream().allMatch(DurableValue::isSynced);
+        return flags.isSynced() && prerequisites.stream().allMatch(DurableValue::isSynced);
     }
 
     public boolean isIdStored() {
@@ -426,7 +426,7 @@ public final class DirectoryGuard implements DirectoryCheck {
             return;
         }
         RingFacts facts = ring.get();
-        // A prerequisite may have held it back.
+        // A flag or a prerequisite may have held it back.
         lineage.set(lineage.current());
         if (flags.has(Flag.ADDRESSES_UNCONFIRMED) && areAddressesConfirmed()) {
             flags.set(Flag.ADDRESSES_UNCONFIRMED, false);
@@ -435,10 +435,7 @@ public final class DirectoryGuard implements DirectoryCheck {
         boolean isVouchedFor = isMoved()
                 && !facts.isAlone()
                 && witnesses.notVouching(facts.epoch()).isEmpty();
-        if (isVouchedFor
-                || lineage.current().provenance() == Provenance.DECLARED_LATEST
-                        && marks.isSynced()
-                        && flags.isSynced()) {
+        if (isVouchedFor || lineage.current().provenance() == Provenance.DECLARED_LATEST && marks.isSynced()) {
             settle();
         }
         // A crash before the lineage is settled would erase the new marks again.
