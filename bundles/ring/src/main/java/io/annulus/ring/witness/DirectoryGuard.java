@@ -159,8 +159,9 @@ public final class DirectoryGuard implements DirectoryCheck {
         boolean canReclaim = lineage.current().admittedId() != Lineage.NEVER
                 && !first.namedIds().isEmpty()
                 && !first.names(storeId());
-        // After a crash between storing the first ring and the flag, the lineage is still that of a new directory.
-        if (!hadRing || provenance != Provenance.SETTLED || lineage.current().equals(Lineage.created(storeId()))) {
+        // A ring with marks changes a new lineage, unless a crash came before the flag was stored.
+        boolean isNew = !hadRing || first.hasMarks() && lineage.current().equals(Lineage.created(storeId()));
+        if (isNew || provenance != Provenance.SETTLED) {
             suspectClone();
         }
         boolean isCopy = provenance == Provenance.DECLARED_LATEST || provenance == Provenance.COPIED;

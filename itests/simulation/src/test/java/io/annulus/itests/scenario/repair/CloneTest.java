@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Snapshots are restored at other addresses and with their own seeds, while the original cluster runs on in the same network. */
 class CloneTest {
@@ -70,6 +71,23 @@ class CloneTest {
 
         assertEquals(4, clone.ring(1).targetMembers().size());
         assertEquals(Set.of(), sentToOriginal);
+    }
+
+    /** It would otherwise reach the ring only through its seeds. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void aClientThatRestartsSuspectsNoClone(int featureLevel) {
+        SimulatedRing nodes = unitRing(1, 3).featureLevel(featureLevel).start();
+        nodes.addSpares(1);
+        nodes.seconds(5);
+        nodes.stop(1, 2, 3, 4);
+
+        nodes.node(4).restart();
+        nodes.seconds(5);
+
+        assertArrayEquals(
+                new byte[0],
+                nodes.node(4).storage().system().read("addresses-unconfirmed").orElse(new byte[0]));
     }
 
     private SimulatedRing startClone(int size, boolean withAllNodes) {
