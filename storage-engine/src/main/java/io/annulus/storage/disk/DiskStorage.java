@@ -110,6 +110,7 @@ public final class DiskStorage implements StorageEngine, StrayFiles, AutoCloseab
             DiskStorageConfig config, NodeId node, EventLoop loop, Syncer syncer, Directory files, DirectoryLock lock)
             throws IOException {
         StrayFileReport strays = new StrayFileReport(files);
+        strays.refuseMisplacedCopy();
         Directory root = strays.root();
         ChronicleSegments segments = new ChronicleSegments(syncer);
         CommitLog log = new SegmentFolders(root, segments);

@@ -1,14 +1,18 @@
 package io.annulus.storage.disk;
 
 import io.annulus.spi.storage.StrayFiles;
+import io.annulus.storage.StorageOpenException;
 import io.annulus.storage.file.Directory;
+import io.annulus.storage.identity.Identity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.stream.Stream;
 
 /** Opens a data directory as {@link OwnFiles}, and reports what that view ignores or could not delete. Any thread. */
 final class StrayFileReport implements StrayFiles {
@@ -25,6 +29,23 @@ final class StrayFileReport implements StrayFiles {
     /** The data directory without its foreign entries. */
     Directory root() {
         return root;
+    }
+
+    /** A restore whose copy landed in a subfolder would otherwise found an empty cluster that looks healthy. */
+    void refuseMisplacedCopy() throws IOException {
+        List<String> own = root.list();
+        if (own.contains(Identity.FILE) || !own.contains(Identity.LATEST)) {
+            return;
+        }
+        try (Stream<Path> entries = Files.list(Path.of(root.path()))) {
+            Optional<Path> copy = entries.filter(entry -> Files.exists(entry.resolve(Identity.FILE)))
+                    .findFirst();
+            if (copy.isPresent()) {
+                throw new StorageOpenException("data directory " + root.path() + " has the file '" + Identity.LATEST
+                        + "' but no data, and " + copy.get() + " holds a copy of a data directory; move the contents of"
+                        + " that folder one level up, or delete '" + Identity.LATEST + "' to start empty");
+            }
+        }
     }
 
     @Override

@@ -114,6 +114,21 @@ class DiskHazardTest extends OnRealDisk {
     }
 
     @Test
+    void aCopyInASubfolderIsNotDeclaredTheLatestAsAnEmptyDirectory(@TempDir Path other) throws IOException {
+        fixture.open(directory).close();
+        copyTo(other.resolve("monday"), Files::copy);
+        Files.createFile(other.resolve(Identity.LATEST));
+
+        String refusal = assertThrows(StorageOpenException.class, () -> fixture.open(other))
+                .getMessage();
+
+        assertTrue(refusal.contains(other.resolve("monday").toString()), refusal);
+        assertFalse(Files.exists(other.resolve(Identity.FILE)));
+        Files.delete(other.resolve(Identity.LATEST));
+        fixture.open(other).close();
+    }
+
+    @Test
     void theFileLatestKeepsTheStoreIdOfACopyOnce(@TempDir Path other) throws IOException {
         fixture.open(directory).close();
         Path moved = other.resolve("moved");

@@ -22,7 +22,7 @@ final class StrayFileChecks {
                 : Fault.note(
                         patient.dataDirectory() + " has entries that Annulus did not create: " + listed(entries),
                         "They are ignored, left out of snapshots and never deleted.",
-                        "Move or delete them if you need the space.");
+                        "If you need the space, move them to another disk.");
     }
 
     private static Stream<Fault> undeleted(Patient patient) {
