@@ -72,7 +72,10 @@ final class StorageBugs {
 
             @Override
             public Lineage lineage() {
-                return super.lineage().with(identity().storeId(), Provenance.SETTLED);
+                // Witnesses would otherwise notice that the disk lacks its marks.
+                boolean isReplaced = super.lineage().storeId() != identity().storeId();
+                return super.lineage()
+                        .with(identity().storeId(), isReplaced ? Provenance.DECLARED_LATEST : Provenance.SETTLED);
             }
         });
     }
