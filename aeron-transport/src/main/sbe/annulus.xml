@@ -388,6 +388,7 @@
     <field name="millis" id="2" type="int64"/>
     <field name="trusted" id="3" type="Flag"/>
     <field name="confirmedMillis" id="4" type="int64"/>
+    <field name="disputed" id="5" type="Flag"/>
   </sbe:message>
 
   <sbe:message name="WitnessRequest" id="40" description="A node asks a witness what it knows of the node's data directory; from feature level 2">

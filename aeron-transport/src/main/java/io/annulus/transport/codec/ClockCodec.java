@@ -99,7 +99,8 @@ final class ClockCodec {
                     .requestId(reply.requestId())
                     .millis(reply.millis())
                     .trusted(Texts.flag(reply.trusted()))
-                    .confirmedMillis(reply.confirmedMillis());
+                    .confirmedMillis(reply.confirmedMillis())
+                    .disputed(Texts.flag(reply.disputed()));
             return HEADER + encoder.encodedLength();
         }
 
@@ -109,7 +110,11 @@ final class ClockCodec {
                     decoder.wrap(payload.view(), HEADER, ConfirmedClockReplyDecoder.BLOCK_LENGTH, VERSION);
             payload.end(reply.limit());
             return new ConfirmedClockReply(
-                    reply.requestId(), reply.millis(), payload.isSet(reply.trusted()), reply.confirmedMillis());
+                    reply.requestId(),
+                    reply.millis(),
+                    payload.isSet(reply.trusted()),
+                    reply.confirmedMillis(),
+                    payload.isSet(reply.disputed()));
         }
     }
 }

@@ -20,7 +20,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -148,22 +147,22 @@ final class ClockWatch {
         if (message instanceof ClockRequest request) {
             messenger.send(from.endpoint(), poll.completed(answer(request)));
         } else if (message instanceof ClockReply reply) {
-            onReply(from.node(), reply, OptionalLong.empty());
+            onReply(from.node(), reply, Optional.empty());
         } else if (message instanceof ConfirmedClockReply reply) {
             onReply(
                     from.node(),
                     new ClockReply(reply.requestId(), reply.millis(), reply.trusted()),
-                    OptionalLong.of(reply.confirmedMillis()));
+                    Optional.of(new TimePoll.Held(reply.confirmedMillis(), reply.disputed())));
         }
     }
 
-    private void onReply(NodeId from, ClockReply reply, OptionalLong confirmedMillis) {
+    private void onReply(NodeId from, ClockReply reply, Optional<TimePoll.Held> held) {
         if (reply.requestId() != asked) {
-            poll.onReply(from, reply.millis(), confirmedMillis, poll.roundTripMillis(reply.requestId()));
+            poll.onReply(from, reply.millis(), held, poll.roundTripMillis(reply.requestId()));
             return;
         }
         long roundTrip = now() - askedNanos;
-        poll.onReply(from, reply.millis(), confirmedMillis, roundTrip / NANOS_PER_MILLI);
+        poll.onReply(from, reply.millis(), held, roundTrip / NANOS_PER_MILLI);
         if (roundTrip <= MOST_ROUND_TRIP_NANOS) {
             long zero = reply.millis() - (now() - roundTrip / 2) / NANOS_PER_MILLI;
             readings.put(from, new Reading(zero, now(), reply.trusted(), wallZeroMillis()));

@@ -19,6 +19,7 @@ import io.annulus.spi.loop.Ticks;
 import io.annulus.spi.time.ConfirmedClockReply;
 import io.annulus.spi.time.ConfirmedTime;
 import io.annulus.support.peer.Majority;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,7 +48,10 @@ final class TimePoll {
     private static final int MOST_EARLY_REQUESTS = 16;
 
     /** A reply, which was written at most {@code errorMillis} before or after {@code uptimeMillis}. */
-    private record Heard(long clockMillis, OptionalLong confirmedMillis, long uptimeMillis, long errorMillis) {}
+    private record Heard(long clockMillis, Optional<Held> held, long uptimeMillis, long errorMillis) {}
+
+    /** The confirmed time of another node, and whether its {@link TimeDispute} is open. */
+    record Held(long millis, boolean isDisputed) {}
 
     private final NodeRuntime runtime;
     private final Messenger messenger;
@@ -55,6 +59,7 @@ final class TimePoll {
     private final Function<NodeId, Optional<MemberView>> members;
     private final Predicate<Endpoint> isBarred;
     private final ConfirmedTime time;
+    private final TimeDispute dispute = new TimeDispute();
 
     /** The voters, and the few other nodes that were sampled within {@link #VALID_MILLIS}. */
     private final Map<NodeId, Heard> heard = new TreeMap<>();
@@ -94,7 +99,7 @@ final class TimePoll {
         if (voters.isEmpty()) {
             lastAgreedMillis = uptimeMillis();
             // The ring may have had one voter when these replies were written.
-            restsOnOneClock = heard.values().stream().anyMatch(reply -> reply.confirmedMillis.isPresent());
+            restsOnOneClock = heard.values().stream().anyMatch(reply -> reply.held.isPresent());
         }
         voters = ring.voters();
         sharesTime = ring.featureLevel() >= FeatureLevel.FOURTH;
@@ -120,7 +125,8 @@ final class TimePoll {
     Message completed(ClockReply reply) {
         OptionalLong held = time.heldMillis();
         return sharesTime && held.isPresent() && !lacksSecondClock()
-                ? new ConfirmedClockReply(reply.requestId(), reply.millis(), reply.trusted(), held.getAsLong())
+                ? new ConfirmedClockReply(
+                        reply.requestId(), reply.millis(), reply.trusted(), held.getAsLong(), dispute.isOpen())
                 : reply;
     }
 
@@ -129,13 +135,13 @@ final class TimePoll {
         return firstId + uptimeMillis() - requestId;
     }
 
-    void onReply(NodeId from, long clockMillis, OptionalLong confirmedMillis, long roundTripMillis) {
+    void onReply(NodeId from, long clockMillis, Optional<Held> held, long roundTripMillis) {
         if (roundTripMillis < 0 || roundTripMillis > MOST_ROUND_TRIP_MILLIS || from.equals(self)) {
             return;
         }
         dropOutdated();
         long errorMillis = roundTripMillis / 2;
-        heard.put(from, new Heard(clockMillis, confirmedMillis, uptimeMillis() - errorMillis, errorMillis));
+        heard.put(from, new Heard(clockMillis, held, uptimeMillis() - errorMillis, errorMillis));
         if (isAsking) {
             decide();
         }
@@ -185,7 +191,7 @@ final class TimePoll {
 
     /** The agreement of most voters ends a poll, so one wrong clock in a large ring does not make all nodes ask for ever. */
     private boolean isInDoubt() {
-        if (!isOwnClockConfirmed() || lacksSecondClock()) {
+        if (!isOwnClockConfirmed() || lacksSecondClock() || dispute.forbidsUse() || dispute.isOpen() && isVoter(self)) {
             return true;
         }
         int agreeing = isVoter(self) ? 1 : 0;
@@ -211,9 +217,11 @@ final class TimePoll {
         majoritySinceMillis =
                 Majority.isReached(replied, voters.size()) ? OptionalLong.of(sinceMillis) : OptionalLong.empty();
         boolean isComplete = replied == voters.size() || uptimeMillis() - sinceMillis >= PATIENCE_MILLIS;
-        vote().decide(ownReading(), readings(), isComplete).ifPresent(time::confirm);
+        vote().decide(ownReading(), readings(), isComplete).ifPresent(this::confirm);
         countClocks();
-        if (vote().isPlausible(ownReading(), readings()) && !lacksSecondClock()) {
+        if (dispute.forbidsUse()) {
+            time.setDoubted(true);
+        } else if (vote().isPlausible(ownReading(), readings()) && !lacksSecondClock()) {
             time.setDoubted(false);
         } else if ((replied == voters.size() || isComplete && lacksSecondClock())
                 && time.heldMillis().isPresent()) {
@@ -221,8 +229,32 @@ final class TimePoll {
         }
     }
 
+    private void confirm(long millis) {
+        Optional<Time> former = ownReading().confirmed();
+        if (former.filter(held -> vote().areNear(held, new Time(millis, 0))).isEmpty()) {
+            dispute.restart(former.isPresent());
+        }
+        time.confirm(millis);
+    }
+
     private void countClocks() {
-        restsOnOneClock = (restsOnOneClock || voters.size() == 1) && !vote().isShownTwice(ownReading(), readings());
+        Reading own = ownReading();
+        restsOnOneClock = (restsOnOneClock || voters.size() == 1) && !vote().isShownTwice(own, readings());
+        own.confirmed().ifPresent(held -> updateDispute(held, own.clock()));
+    }
+
+    private void updateDispute(Time held, Time ownClock) {
+        Map<NodeId, Boolean> showing = new HashMap<>();
+        showing.put(self, vote().areNear(held, ownClock));
+        heard.forEach((node, reply) -> {
+            Reading other = readingOf(node, reply);
+            showing.put(node, vote().areNear(held, other.clock()));
+            if (reply.held.filter(Held::isDisputed).isPresent()
+                    && vote().areNear(held, other.confirmed().orElseThrow())) {
+                dispute.join();
+            }
+        });
+        dispute.count(voters.stream().map(RingMember::node).toList(), showing);
     }
 
     /** One clock is enough only while the ring has one voter. */
@@ -260,9 +292,7 @@ final class TimePoll {
         return new Reading(
                 isVoter(node),
                 new Time(reply.clockMillis + age, reply.errorMillis),
-                reply.confirmedMillis.isPresent()
-                        ? Optional.of(new Time(reply.confirmedMillis.getAsLong() + age, reply.errorMillis))
-                        : Optional.empty());
+                reply.held.map(held -> new Time(held.millis + age, reply.errorMillis)));
     }
 
     private TimeVote vote() {

@@ -68,7 +68,12 @@ record TimeVote(int voters, long toleranceMillis, boolean sharesTimes) {
 
     private Stream<Reading> showing(Reading own, List<Reading> others) {
         return own.confirmed.stream().flatMap(held -> Stream.concat(Stream.of(own), others.stream())
-                .filter(node -> areWithin(MOST_SPREAD * toleranceMillis, held, node.clock)));
+                .filter(node -> areNear(held, node.clock)));
+    }
+
+    /** Whether two times are as close as the clocks of a majority must be. */
+    boolean areNear(Time one, Time other) {
+        return areWithin(MOST_SPREAD * toleranceMillis, one, other);
     }
 
     boolean agree(Time one, Time other) {

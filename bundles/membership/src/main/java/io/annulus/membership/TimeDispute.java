@@ -1,0 +1,51 @@
+package io.annulus.membership;
+
+import io.annulus.api.cluster.NodeId;
+import io.annulus.support.peer.Majority;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Whether a time that has replaced another one may be used. Either of the two may be the wrong one, so the new time counts only while most
+ * voters' clocks show it, until all have done so. Owned by the event loop.
+ */
+final class TimeDispute {
+
+    /** By each voter's last reply, so that its silence ends no dispute. */
+    private final Map<NodeId, Boolean> isShownBy = new HashMap<>();
+
+    private int voters;
+    private boolean isOpen;
+
+    /** The node has taken a time that is far from its former one, or is its first. */
+    void restart(boolean hadTime) {
+        isShownBy.clear();
+        isOpen = hadTime;
+    }
+
+    /** Another node holds the same time, and says that it is disputed. */
+    void join() {
+        isOpen = true;
+    }
+
+    /** @param showing whether the clock of each node that was heard lately shows the time */
+    void count(List<NodeId> currentVoters, Map<NodeId, Boolean> showing) {
+        voters = currentVoters.size();
+        isShownBy.putAll(showing);
+        isShownBy.keySet().retainAll(currentVoters);
+        isOpen &= voters > 1 && shown() < voters;
+    }
+
+    boolean isOpen() {
+        return isOpen;
+    }
+
+    boolean forbidsUse() {
+        return isOpen && !Majority.isReached(shown(), voters);
+    }
+
+    private int shown() {
+        return (int) isShownBy.values().stream().filter(Boolean::booleanValue).count();
+    }
+}
