@@ -8,7 +8,7 @@ import io.annulus.api.message.Verb;
  *
  * @param millis the sender's own clock
  * @param trusted whether the sender trusts its own clock
- * @param disputed whether the confirmed time has replaced another one, and a voter's clock has yet to show it
+ * @param disputed whether a voter's clock has yet to show the confirmed time
  */
 public record ConfirmedClockReply(long requestId, long millis, boolean trusted, long confirmedMillis, boolean disputed)
         implements ExtensionMessage {

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Whether a time that has replaced another one may be used. Either of the two may be the wrong one, so the new time counts only while most
- * voters' clocks show it, until all have done so. Owned by the event loop.
+ * Whether a time may be used that some voter's clock has never shown. That voter may be the one who is right, so the time counts only while
+ * most voters' clocks show it. Owned by the event loop.
  */
 final class TimeDispute {
 
@@ -18,10 +18,14 @@ final class TimeDispute {
     private int voters;
     private boolean isOpen;
 
-    /** The node has taken a time that is far from its former one, or is its first. */
-    void restart(boolean hadTime) {
+    /**
+     * The node has taken its first time, or one that is far from the former.
+     *
+     * @param isNew false if another node holds it already, and so knows whether it is disputed
+     */
+    void restart(boolean isNew) {
         isShownBy.clear();
-        isOpen = hadTime;
+        isOpen = isNew;
     }
 
     /** Another node holds the same time, and says that it is disputed. */

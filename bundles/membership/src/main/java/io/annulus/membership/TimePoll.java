@@ -30,7 +30,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Has the node's time confirmed by a {@link TimeVote}. It asks the voters only while it has no confirmed time, or while its own clock or one that
+ * Has the node's time confirmed by a {@link TimeVote}. It asks the voters only while it has no confirmed time or a disputed one, or while its own clock or one that
  * {@link ClockWatch} has sampled disagrees. Owned by the event loop.
  */
 final class TimePoll {
@@ -46,6 +46,9 @@ final class TimePoll {
     private static final long VALID_MILLIS = 2_500;
     private static final long REPORT_MILLIS = 15_000;
     private static final int MOST_EARLY_REQUESTS = 16;
+
+    /** Nodes without a vote follow a dispute less closely, because there may be a thousand of them. */
+    private static final int LOOKS_PER_POLL = 10;
 
     /** A reply, which was written at most {@code errorMillis} before or after {@code uptimeMillis}. */
     private record Heard(long clockMillis, Optional<Held> held, long uptimeMillis, long errorMillis) {}
@@ -74,6 +77,7 @@ final class TimePoll {
     private boolean restsOnOneClock;
 
     private int earlyRequests;
+    private long disputedLooks;
     private boolean isAsking;
     private OptionalLong majoritySinceMillis = OptionalLong.empty();
     private long lastAgreedMillis;
@@ -173,7 +177,7 @@ final class TimePoll {
         if (isOwnClockConfirmed()) {
             lastAgreedMillis = uptimeMillis();
         }
-        isAsking = isInDoubt();
+        isAsking = isInDoubt() || dispute.isOpen() && (isVoter(self) || ++disputedLooks % LOOKS_PER_POLL == 0);
         if (!isAsking) {
             majoritySinceMillis = OptionalLong.empty();
             return;
@@ -191,7 +195,7 @@ final class TimePoll {
 
     /** The agreement of most voters ends a poll, so one wrong clock in a large ring does not make all nodes ask for ever. */
     private boolean isInDoubt() {
-        if (!isOwnClockConfirmed() || lacksSecondClock() || dispute.forbidsUse() || dispute.isOpen() && isVoter(self)) {
+        if (!isOwnClockConfirmed() || lacksSecondClock() || dispute.forbidsUse()) {
             return true;
         }
         int agreeing = isVoter(self) ? 1 : 0;
@@ -230,9 +234,11 @@ final class TimePoll {
     }
 
     private void confirm(long millis) {
-        Optional<Time> former = ownReading().confirmed();
-        if (former.filter(held -> vote().areNear(held, new Time(millis, 0))).isEmpty()) {
-            dispute.restart(former.isPresent());
+        Predicate<Reading> holdsIt = node -> node.confirmed()
+                .filter(held -> vote().areNear(held, new Time(millis, 0)))
+                .isPresent();
+        if (!holdsIt.test(ownReading())) {
+            dispute.restart(readings().stream().noneMatch(holdsIt));
         }
         time.confirm(millis);
     }

@@ -32,6 +32,20 @@ class DisputedTimeTest {
 
     @ParameterizedTest
     @ValueSource(ints = {-2, 2})
+    void itIsDisputedAlthoughNoNodeRemembersTheRightTime(int hours) {
+        ring.stop(1, 2, 3);
+        ring.node(2).skewWall(Duration.ofHours(hours));
+        ring.node(3).skewWall(Duration.ofHours(hours));
+        ring.start(1, 2, 3);
+
+        ring.grow();
+        ring.seconds(10);
+
+        assertRefusedUntilCorrected();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {-2, 2})
     void oneClockThatStaysWrongDoesNotKeepIt(int hours) {
         step(hours);
 
