@@ -1,5 +1,6 @@
 package io.annulus.itests.resp;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -14,6 +15,15 @@ class ScriptsTest extends OnOneNode {
     @Test
     void scriptsReplyAsInValkey() throws IOException {
         RecordedScripts.check(connect(serve(Map.of("script.timeout.millis", "5000"))));
+    }
+
+    @Test
+    void aNumberBeyond64BitsGivesTheNearestInteger() throws IOException {
+        RawClient client = connect(serve(Map.of()));
+        client.call("SET key " + (Long.MAX_VALUE - 1));
+        assertEquals(":" + Long.MAX_VALUE, client.eval("return redis.call('incr', KEYS[1])", "1 key"));
+        assertEquals(":" + Long.MAX_VALUE, client.eval("return 1e19", "1 key"));
+        assertEquals(":" + Long.MIN_VALUE, client.eval("return -1e19", "1 key"));
     }
 
     @ParameterizedTest

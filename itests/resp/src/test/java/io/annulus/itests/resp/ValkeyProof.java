@@ -76,7 +76,8 @@ class ValkeyProof extends OnOneNode {
             "j", List.of("5000000000000", "5000000000999", "1", "-1"),
             "s",
                     List.of(
-                            "return(redis.pcall('incr',KEYS[1]))",
+                            // The largest counters round to 2^63, whose cast to an integer is undefined in Valkey's C.
+                            "return(function(n)return(n==2^63)and'rounded'or(n)end)(redis.pcall('incr',KEYS[1]))",
                             "return{redis.pcall('set',KEYS[1],ARGV[1],'nx'),redis.call('get',KEYS[1])}",
                             "return(redis.call('get',KEYS[1])==ARGV[1])and(redis.pcall('del',KEYS[1]))"));
 
