@@ -29,6 +29,9 @@ final class RingFence {
         IGNORE,
     }
 
+    /** What a node announces as hash once a restore has discarded its ring. The restored ring may come to the same epoch. */
+    static final long DISCARDED_HASH = 2;
+
     private static final String DISCARDED =
             "The cluster was restored from snapshots without this node. Its newer ring and data would undo the restore, so it serves nothing."
                     + " Restore it with kv:restore --all-nodes, or start it on an empty data directory and, if it is to own data, add it with kv:join.";
@@ -191,6 +194,10 @@ final class RingFence {
         return directory.isDiscarded()
                 ? Optional.empty()
                 : Optional.of(new SentRing(used, directory.isRestorePending()));
+    }
+
+    long hashToAnnounce(EvenRing used) {
+        return directory.isDiscarded() ? DISCARDED_HASH : used.hash();
     }
 
     /** Whether a ring records a restore that neither the ring in use nor another node's snapshot holds. */

@@ -68,7 +68,7 @@ record StandingCheck(NodeSettings settings, long storeId, Set<Long> rivals) {
                 .filter(member -> !member.node().equals(settings.node()))
                 .filter(member -> member.ringEpoch() == ring.epoch() && member.ringHash() != ring.hash()
                         || rivals.contains(member.ringHash()))
-                .filter(member -> !foreign.contains(member.ringHash()))
+                .filter(member -> member.ringHash() != RingFence.DISCARDED_HASH && !foreign.contains(member.ringHash()))
                 .filter(member -> !LostDirectories.include(ring.value(), member.storeId()))
                 .findFirst();
         if (rival.isPresent()) {

@@ -1,0 +1,92 @@
+package io.annulus.itests.scenario.repair;
+
+import static io.annulus.itests.scenario.UnitRing.unitRing;
+import static io.annulus.rig.sim.TestData.bytes;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.annulus.api.ReadOptions;
+import io.annulus.api.WriteOptions;
+import io.annulus.api.ring.Ring;
+import io.annulus.api.ring.RingService;
+import io.annulus.api.ring.RingState.Standing;
+import io.annulus.rig.sim.SimulatedRing;
+import io.annulus.simulator.SimulatedNode;
+import io.annulus.testkit.wiring.Seams;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The same snapshots are restored twice, and the ring comes to the epoch of a node that joined in between. That node holds hints of deletes. */
+class EqualEpochsTest {
+
+    private static final List<String> KEYS =
+            IntStream.range(0, 20).mapToObj(i -> "k" + i).toList();
+
+    private final Map<SimulatedNode, RingService> services = new HashMap<>();
+    private final SimulatedRing nodes = unitRing(1, 3)
+            .seams(new Seams() {
+                @Override
+                public RingService rings(SimulatedNode node, RingService real) {
+                    services.put(node, real);
+                    return real;
+                }
+            })
+            .start();
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void onlyTheLeftOutNodeIsRefused(boolean knowsIt) {
+        KEYS.forEach(key -> nodes.put(1, key, "value", WriteOptions.acks(3)));
+        nodes.backUp();
+        LateJoinerTest.restore(nodes);
+        long epoch = leaveOutJoiner();
+        if (knowsIt) {
+            nodes.node(4).restart();
+            nodes.seconds(10);
+            nodes.stop(4);
+        }
+        restoreUpTo(epoch);
+
+        for (int start = 0; start < 2; start++) {
+            nodes.node(4).restart();
+            nodes.seconds(10);
+            IntStream.of(1, 2, 3).forEach(i -> assertEquals(Standing.OWNER, nodes.standing(i), nodes.explanation(i)));
+            assertTrue(nodes.explanation(4).contains("The cluster was restored"), nodes.explanation(4));
+            nodes.seconds(30);
+            KEYS.forEach(key ->
+                    assertTrue(nodes.get(1, key, ReadOptions.all()).value().isPresent(), key));
+            nodes.node(4).crash();
+        }
+    }
+
+    private long leaveOutJoiner() {
+        nodes.grow();
+        nodes.stop(3);
+        nodes.seconds(10);
+        KEYS.forEach(key -> nodes.await(nodes.keyspace(4).delete(bytes(key), WriteOptions.overwriting())));
+        nodes.seconds(3);
+        assertTrue(nodes.annulus(4).status().hints().records() > 0);
+        long epoch = nodes.ring(4).epoch();
+        nodes.stop(4);
+        LateJoinerTest.restore(nodes);
+        return epoch;
+    }
+
+    /** A restore takes a random epoch, so votes make up the difference. */
+    private void restoreUpTo(long epoch) {
+        LateJoinerTest.restore(nodes);
+        for (int tries = 0; tries < 20 && nodes.ring(1).epoch() > epoch; tries++) {
+            LateJoinerTest.restore(nodes);
+        }
+        RingService service = services.get(nodes.node(1));
+        while (nodes.ring(1).epoch() < epoch) {
+            nodes.<Ring>call(1, done -> service.agree(ring -> ring.agreed().with("step", "" + ring.epoch()), done));
+        }
+        nodes.seconds(3);
+        assertEquals(epoch, nodes.ring(1).epoch());
+    }
+}
