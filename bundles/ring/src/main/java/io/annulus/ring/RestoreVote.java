@@ -73,10 +73,11 @@ final class RestoreVote {
     /** Skips epochs again for a discarded ring that turned up after the first vote. Call it once a second. */
     void overtake(Agreement agreement, EvenRing ring) {
         long discarded = formation.fence().discardedEpoch();
-        if (discarded > ring.epoch()
-                && !isProposing
-                && formation.state().standing() != RingState.Standing.CONFLICT
-                && !formation.votesOnlyOnRequest()) {
+        // At an equal epoch, the discarded ring itself causes a conflict, which only this vote ends.
+        boolean isRefused = discarded == ring.epoch()
+                ? formation.fence().refusal(ring.value()).isPresent()
+                : formation.state().standing() == RingState.Standing.CONFLICT;
+        if (discarded >= ring.epoch() && !isProposing && !isRefused && !formation.votesOnlyOnRequest()) {
             agreement.takeFrom(ring, value -> Restores.extended(value, farAbove(discarded)), proposal());
         }
     }

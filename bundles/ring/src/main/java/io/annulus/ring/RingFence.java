@@ -126,8 +126,9 @@ final class RingFence {
         if (directory.isRestorePending() && hasLaterId) {
             // This node was restored too, and follows once that ring has overtaken its own.
             doubted = Optional.of(from.node());
-        } else {
+        } else if (!directory.isDiscarded()) {
             directory.discard();
+            membership.announceRing(membership.self().ringEpoch(), DISCARDED_HASH);
         }
         return Action.IGNORE;
     }

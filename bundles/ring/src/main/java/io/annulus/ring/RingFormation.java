@@ -297,13 +297,7 @@ final class RingFormation implements RingService {
         } else if (action == RingFence.Action.CORRECT && value.epoch() > epoch()) {
             tell(from.endpoint());
         }
-        ring.filter(used -> fence.hashToAnnounce(used) != membership.self().ringHash())
-                .ifPresent(this::announce);
         ring.filter(used -> fence.refusal(used.value()).isPresent()).ifPresent(this::publishStanding);
-    }
-
-    private void announce(EvenRing used) {
-        membership.announceRing(used.epoch(), fence.hashToAnnounce(used));
     }
 
     /** Sends a node the ring in use, unless a restore has discarded it. */
@@ -419,7 +413,7 @@ final class RingFormation implements RingService {
         foreign.forgetRivals();
         asked.clear();
         fetchedNanos = OptionalLong.empty();
-        announce(next);
+        membership.announceRing(next.epoch(), fence.hashToAnnounce(next));
         membership.noteSoleMember(
                 next.members().stream().allMatch(member -> member.node().equals(settings.node())));
         if (membership instanceof RingFollower follower) {

@@ -10,6 +10,7 @@ import io.annulus.api.WriteOptions;
 import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.RingService;
 import io.annulus.api.ring.RingState.Standing;
+import io.annulus.api.runtime.Cancellable;
 import io.annulus.rig.sim.SimulatedRing;
 import io.annulus.simulator.SimulatedNode;
 import io.annulus.testkit.wiring.Seams;
@@ -20,7 +21,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The same snapshots are restored twice, and the ring comes to the epoch of a node that joined in between. That node holds hints of deletes. */
+/** The same snapshots are restored twice, and the ring comes to the epoch of a node that holds a ring from in between. */
 class EqualEpochsTest {
 
     private static final List<String> KEYS =
@@ -39,7 +40,7 @@ class EqualEpochsTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void onlyTheLeftOutNodeIsRefused(boolean knowsIt) {
+    void onlyTheLeftOutNodeIsRefusedAndItsHintsDeleteNothing(boolean knowsIt) {
         KEYS.forEach(key -> nodes.put(1, key, "value", WriteOptions.acks(3)));
         nodes.backUp();
         LateJoinerTest.restore(nodes);
@@ -61,6 +62,32 @@ class EqualEpochsTest {
                     assertTrue(nodes.get(1, key, ReadOptions.all()).value().isPresent(), key));
             nodes.node(4).crash();
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {3, 4})
+    void aNodeWithASnapshotFromBetweenFollows(int late) {
+        nodes.addSpares(1);
+        KEYS.forEach(key -> nodes.put(1, key, "value", WriteOptions.acks(3)));
+        nodes.backUp();
+        LateJoinerTest.restore(nodes);
+        long epoch = nodes.ring(late).epoch();
+        nodes.node(late).store().backUp();
+        nodes.stop(4);
+        Cancellable cut = nodes.isolate(late);
+        restoreUpTo(epoch);
+        if (late == 4) {
+            nodes.node(4).restore();
+            nodes.node(4).store().declareLatest();
+            nodes.node(4).restart();
+        }
+
+        cut.cancel();
+        nodes.seconds(30);
+
+        IntStream.of(1, 2, 3).forEach(i -> assertEquals(Standing.OWNER, nodes.standing(i), nodes.explanation(i)));
+        assertEquals(nodes.ring(1).hash(), nodes.ring(late).hash());
+        KEYS.forEach(key -> assertEquals("value", nodes.get(late, key)));
     }
 
     private long leaveOutJoiner() {
