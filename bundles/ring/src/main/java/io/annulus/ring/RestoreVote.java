@@ -74,9 +74,8 @@ final class RestoreVote {
     void overtake(Agreement agreement, EvenRing ring) {
         long discarded = formation.fence().discardedEpoch();
         // At an equal epoch, the discarded ring itself causes a conflict, which only this vote ends.
-        boolean isRefused = discarded == ring.epoch()
-                ? formation.fence().refusal(ring.value()).isPresent()
-                : formation.state().standing() == RingState.Standing.CONFLICT;
+        boolean isRefused = formation.state().standing() == RingState.Standing.CONFLICT
+                && !formation.fence().conflictsOnlyWithDiscarded(ring);
         if (discarded >= ring.epoch() && !isProposing && !isRefused && !formation.votesOnlyOnRequest()) {
             agreement.takeFrom(ring, value -> Restores.extended(value, farAbove(discarded)), proposal());
         }

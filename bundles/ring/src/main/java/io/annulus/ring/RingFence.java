@@ -51,6 +51,9 @@ final class RingFence {
     /** The ring with which a restored node has started. */
     private Optional<EvenRing> restored = Optional.empty();
 
+    /** The hashes of the discarded rings of {@link #discardedEpoch}, at most one for each node. */
+    private final Set<Long> discardedHashes = new HashSet<>();
+
     private Supplier<Optional<RingValue>> accepted = Optional::empty;
     private boolean lacksArcs;
     private long discardedEpoch;
@@ -109,7 +112,7 @@ final class RingFence {
         Action byOrder = byOrder(from, received, own);
         boolean hasLaterId = restores.lastId() > Restores.of(own).lastId();
         if (byOrder == Action.CORRECT && !hasLaterId) {
-            discardedEpoch = Math.max(discardedEpoch, received.epoch());
+            noteDiscarded(received);
         }
         if (byOrder != Action.ADOPT) {
             return byOrder;
@@ -131,6 +134,28 @@ final class RingFence {
             membership.announceRing(membership.self().ringEpoch(), DISCARDED_HASH);
         }
         return Action.IGNORE;
+    }
+
+    private void noteDiscarded(RingValue ring) {
+        if (ring.epoch() > discardedEpoch) {
+            discardedEpoch = ring.epoch();
+            discardedHashes.clear();
+        }
+        if (ring.epoch() == discardedEpoch) {
+            discardedHashes.add(RingCodec.hash(ring));
+        }
+    }
+
+    /** Whether only discarded rings of the same epoch can explain a conflict. Overtaking any other rival would drop its history. */
+    boolean conflictsOnlyWithDiscarded(EvenRing used) {
+        return discardedEpoch == used.epoch()
+                && refusal(used.value()).isEmpty()
+                && membership.members().stream()
+                        .filter(view -> view.status() != MemberStatus.DOWN
+                                && view.member().ringEpoch() == used.epoch())
+                        .map(view -> view.member().ringHash())
+                        .allMatch(hash ->
+                                hash == used.hash() || hash == DISCARDED_HASH || discardedHashes.contains(hash));
     }
 
     /** The highest epoch of a received ring that this node's ring has discarded. */

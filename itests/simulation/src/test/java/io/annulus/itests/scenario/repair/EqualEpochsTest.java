@@ -3,6 +3,7 @@ package io.annulus.itests.scenario.repair;
 import static io.annulus.itests.scenario.UnitRing.unitRing;
 import static io.annulus.rig.sim.TestData.bytes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.api.ReadOptions;
@@ -18,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -90,6 +92,35 @@ class EqualEpochsTest {
         KEYS.forEach(key -> assertEquals("value", nodes.get(late, key)));
     }
 
+    @Test
+    void aDiscardedRingDoesNotEndAConflictOfTwoOthers() {
+        nodes.backUp();
+        LateJoinerTest.restore(nodes);
+        long epoch = leaveOutJoiner();
+        restoreUpTo(epoch - 1);
+        nodes.stop(1, 2, 3);
+        IntStream.of(1, 2, 3).forEach(i -> nodes.node(i).store().backUp());
+        nodes.start(1, 2, 3);
+        nodes.addSpares(1);
+        voteUpTo(epoch, "lost");
+        nodes.stop(5, 1, 2, 3);
+        IntStream.of(1, 2, 3).forEach(i -> nodes.node(i).store().rollBack());
+        IntStream.of(1, 2, 3).forEach(i -> nodes.node(i).restart());
+        nodes.seconds(30);
+        voteUpTo(epoch, "kept");
+        nodes.node(5).restart();
+        nodes.seconds(10);
+        assertEquals(Standing.CONFLICT, nodes.standing(1), nodes.explanation(1));
+
+        nodes.node(4).restart();
+        nodes.seconds(30);
+
+        IntStream.of(1, 2, 3, 5).forEach(i -> assertEquals(Standing.CONFLICT, nodes.standing(i), nodes.explanation(i)));
+        nodes.stop(5);
+        nodes.seconds(30);
+        IntStream.of(1, 2, 3).forEach(i -> assertNotEquals(Standing.CONFLICT, nodes.standing(i), nodes.explanation(i)));
+    }
+
     private long leaveOutJoiner() {
         nodes.grow();
         nodes.stop(3);
@@ -109,9 +140,13 @@ class EqualEpochsTest {
         for (int tries = 0; tries < 20 && nodes.ring(1).epoch() > epoch; tries++) {
             LateJoinerTest.restore(nodes);
         }
+        voteUpTo(epoch, "step");
+    }
+
+    private void voteUpTo(long epoch, String name) {
         RingService service = services.get(nodes.node(1));
         while (nodes.ring(1).epoch() < epoch) {
-            nodes.<Ring>call(1, done -> service.agree(ring -> ring.agreed().with("step", "" + ring.epoch()), done));
+            nodes.<Ring>call(1, done -> service.agree(ring -> ring.agreed().with(name, "" + ring.epoch()), done));
         }
         nodes.seconds(3);
         assertEquals(epoch, nodes.ring(1).epoch());
