@@ -3,18 +3,23 @@ package io.annulus.itests.karaf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.annulus.rig.process.CommandResult;
+import java.io.File;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The arguments and the input that {@code bin/setenv} leaves for Karaf's client when there is no terminal. */
+/** The arguments and the input that {@code bin/setenv} leaves for Karaf's client. */
 class ClientScriptIT {
 
     private static final Path BIN = Path.of(System.getProperty("annulus.root"), "karaf-assembly/target/assembly/bin");
-    private static final String CLIENT = ". \"$DIRNAME/setenv\"; printf '[%s]' \"$@\"; cat";
+    private static final String CLIENT = ". \"$DIRNAME/setenv\"; printf '[%s]' \"$@\"; "
+            + "case $* in */dev/fd/9) cat /dev/fd/9; esac; [ -t 0 ] || cat";
 
     @TempDir
     private Path directory;
@@ -44,11 +49,49 @@ class ClientScriptIT {
         assertEquals("[-a][8102]input", received("-a", "8102"));
     }
 
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void commandsWhoseOutputIsShownNameATerminal() throws Exception {
+        Files.writeString(directory.resolve("commands"), "kv:get '$a'\nkv:get b\n");
+        String prefix = "[-f][/dev/fd/9]TERM = dumb; ";
+        assertEquals("[-b]" + prefix + "kv:keys \ninput", receivedOnTerminal("kv:keys <input"));
+        assertEquals("[-b]" + prefix + "input\n", receivedOnTerminal("-b <input"));
+        assertEquals("[-f][commands]" + prefix + "kv:get '$a'\nkv:get b\n", receivedOnTerminal("-f commands"));
+        assertEquals("[-u][a]" + prefix + "kv:get -r 2 k \n", receivedOnTerminal("-u a kv:get -- -r 2 k"));
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void terminalChangesNothingWithoutCommandsOrShownOutput() throws Exception {
+        assertEquals("[-a][8102]", receivedOnTerminal("-a 8102"));
+        assertEquals("[-b]", receivedOnTerminal("-b </dev/null"));
+        assertEquals("[-f][missing]", receivedOnTerminal("-f missing"));
+        assertEquals("[-f]", receivedOnTerminal("-f"));
+        assertEquals("[--help]", receivedOnTerminal("-b --help"));
+        assertEquals("[kv:keys]", receivedOnTerminal("kv:keys | cat"));
+        assertEquals("[-b]input", receivedOnTerminal("-b <input | cat"));
+    }
+
     private String received(String... arguments) throws Exception {
-        ProcessBuilder client = new ProcessBuilder("sh", "-c", CLIENT, "client")
-                .redirectInput(
-                        Files.writeString(directory.resolve("input"), "input").toFile());
+        ProcessBuilder client = new ProcessBuilder("sh", "-c", CLIENT, "client");
         client.command().addAll(List.of(arguments));
+        return output(client.redirectInput(input().toFile()));
+    }
+
+    /** The program {@code script} of util-linux runs the line on a pseudo-terminal. */
+    private String receivedOnTerminal(String line) throws Exception {
+        input();
+        Files.writeString(directory.resolve("client"), CLIENT);
+        ProcessBuilder client = new ProcessBuilder("script", "-qec", "sh client " + line, "/dev/null");
+        return output(client.directory(directory.toFile()).redirectInput(new File("/dev/null")))
+                .replace("\r", "");
+    }
+
+    private Path input() throws IOException {
+        return Files.writeString(directory.resolve("input"), "input");
+    }
+
+    private String output(ProcessBuilder client) throws Exception {
         client.environment().put("DIRNAME", BIN.toString());
         client.environment().put("KARAF_SCRIPT", "client");
         return CommandResult.of(client, directory.resolve("output"), Duration.ofMinutes(1))

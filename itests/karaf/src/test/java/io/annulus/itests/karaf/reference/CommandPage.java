@@ -48,8 +48,8 @@ final class CommandPage {
             For scripts, use `--json`, which prints one line. A key or value that is not UTF-8 is printed in Base64, with the field `encoding` beside it.
 
             On a terminal, control characters in keys, values and names are printed as escapes such as `\\n`. Use `--hex` or `--json` to see the exact content.
-            Output that is redirected or captured is not escaped. Neither is that of `bin/client COMMAND` and `ssh HOST COMMAND`, unless the command starts
-            with `TERM = dumb;`.
+            Output that is redirected or captured is not escaped. Commands that you pass to `ssh` or to Karaf's own `bin/client` are escaped only if they start
+            with `TERM = dumb;`. On Linux, the distribution's `bin/client` adds that for you.
 
             ## Roles
 
