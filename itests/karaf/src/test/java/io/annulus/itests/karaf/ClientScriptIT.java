@@ -62,14 +62,37 @@ class ClientScriptIT {
 
     @Test
     @EnabledOnOs(OS.LINUX)
-    void terminalChangesNothingWithoutCommandsOrShownOutput() throws Exception {
+    void noTerminalIsNamedWithoutCommandsOrShownOutput() throws Exception {
         assertEquals("[-a][8102]", receivedOnTerminal("-a 8102"));
         assertEquals("[-b]", receivedOnTerminal("-b </dev/null"));
         assertEquals("[-f][missing]", receivedOnTerminal("-f missing"));
         assertEquals("[-f]", receivedOnTerminal("-f"));
         assertEquals("[--help]", receivedOnTerminal("-b --help"));
-        assertEquals("[kv:keys]", receivedOnTerminal("kv:keys | cat"));
+        assertEquals("[--bogus]", receivedOnTerminal("-b --bogus"));
+        assertEquals("[--][kv:keys ]", receivedOnTerminal("kv:keys | cat"));
         assertEquals("[-b]input", receivedOnTerminal("-b <input | cat"));
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void onlyAnInteractiveSessionTakesOverTheTerminal() throws Exception {
+        String options = ". \"$DIRNAME/setenv\"; printf %s \"$KARAF_OPTS\"";
+        for (String line : List.of("kv:watch", "kv:keys | cat", "-b <input | cat", "-f input")) {
+            assertEquals(
+                    "-Dorg.jline.terminal.provider=dumb -Dorg.jline.terminal.output=forced-out -Dmine",
+                    onTerminal(options, line),
+                    line);
+        }
+        assertEquals("-Dmine", onTerminal(options, "-a 8102"));
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void missingJavaHomeAddsNoWarningToTheOutput() throws Exception {
+        String locate = "unset JAVA JAVA_HOME; PATH='" + System.getProperty("java.home") + "/bin':$PATH; "
+                + ". \"$DIRNAME/inc\"; . \"$DIRNAME/setenv\"; detectOS; locateJava; printf %s \"$JAVA_HOME\"";
+        assertEquals(
+                Path.of(System.getProperty("java.home")).toRealPath().toString(), onTerminal(locate, "kv:keys | cat"));
     }
 
     private String received(String... arguments) throws Exception {
@@ -78,10 +101,14 @@ class ClientScriptIT {
         return output(client.redirectInput(input().toFile()));
     }
 
-    /** The program {@code script} of util-linux runs the line on a pseudo-terminal. */
     private String receivedOnTerminal(String line) throws Exception {
+        return onTerminal(CLIENT, line);
+    }
+
+    /** The program {@code script} of util-linux provides the pseudo-terminal. */
+    private String onTerminal(String script, String line) throws Exception {
         input();
-        Files.writeString(directory.resolve("client"), CLIENT);
+        Files.writeString(directory.resolve("client"), script);
         ProcessBuilder client = new ProcessBuilder("script", "-qec", "sh client " + line, "/dev/null");
         return output(client.directory(directory.toFile()).redirectInput(new File("/dev/null")))
                 .replace("\r", "");
@@ -94,6 +121,7 @@ class ClientScriptIT {
     private String output(ProcessBuilder client) throws Exception {
         client.environment().put("DIRNAME", BIN.toString());
         client.environment().put("KARAF_SCRIPT", "client");
+        client.environment().put("KARAF_OPTS", "-Dmine");
         return CommandResult.of(client, directory.resolve("output"), Duration.ofMinutes(1))
                 .text();
     }
