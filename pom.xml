@@ -4,7 +4,7 @@
 
   <groupId>io.annulus</groupId>
   <artifactId>annulus</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>0.5.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Annulus</name>
   <description>Distributed key-value store inside Apache Karaf</description>
@@ -101,7 +101,7 @@
     <!-- For modules whose tests compute for minutes: that compiler, with less inlining, which halves its work. -->
     <annulus.test.optimized>${annulus.test.memory} -XX:FreqInlineSize=50 -XX:InlineSmallCode=500 -XX:MaxInlineLevel=5</annulus.test.optimized>
     <!-- The commit of the last release: the rolling upgrade starts from it. -->
-    <annulus.release>79e56a9a</annulus.release>
+    <annulus.release>4eb56e8d</annulus.release>
     <!-- The publisher gives these three; see docs/releasing.md. -->
     <annulus.url />
     <annulus.scm.url />

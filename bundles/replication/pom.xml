@@ -5,7 +5,7 @@
   <parent>
     <groupId>io.annulus</groupId>
     <artifactId>annulus</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.5.0-SNAPSHOT</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 

@@ -17,7 +17,7 @@
     <dependency>
       <groupId>io.annulus</groupId>
       <artifactId>annulus-spring-boot-starter</artifactId>
-      <version>0.1.0-SNAPSHOT</version>
+      <version>0.5.0-SNAPSHOT</version>
     </dependency>
   </dependencies>
 

@@ -5,7 +5,7 @@
   <!-- Downloads the Cassandra server. It has no parent, because the parent would override the versions of Cassandra's libraries. -->
   <groupId>io.annulus</groupId>
   <artifactId>annulus-benchmarks-cassandra-server</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>0.5.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Annulus :: Benchmarks :: Cassandra server</name>
 

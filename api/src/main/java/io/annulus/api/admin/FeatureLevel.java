@@ -20,11 +20,14 @@ public final class FeatureLevel {
     /** Nodes pass on their confirmed time, and a record that was written without one has bounds of its age. */
     public static final int FOURTH = 4;
 
+    /** A record says which overwrite is the latest, and one owner orders the updates of a key. */
+    public static final int FIFTH = 5;
+
     private FeatureLevel() {}
 
     /** The highest level that this version supports. A method, so that callers do not compile the number in. */
     public static int highest() {
-        return FOURTH;
+        return FIFTH;
     }
 
     /**
