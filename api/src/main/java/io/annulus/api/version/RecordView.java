@@ -7,7 +7,7 @@ import java.util.Objects;
  * A record, opened.
  *
  * @param kind how its versions are kept
- * @param siblings the live values in order of their dots; none is a tombstone
+ * @param siblings the live values in order of their dots, including those that were passed over; none is a tombstone
  * @param context everything that the record has seen, encoded; sent along with a put it names what that put replaces
  * @param timestamp greatest hybrid timestamp in the record
  */
@@ -17,5 +17,10 @@ public record RecordView(RecordKind kind, List<Versioned> siblings, byte[] conte
         Objects.requireNonNull(kind, "kind");
         siblings = List.copyOf(siblings);
         Objects.requireNonNull(context, "context");
+    }
+
+    /** The siblings that were not passed over. */
+    public List<Versioned> current() {
+        return siblings.stream().filter(sibling -> !sibling.isPassedOver()).toList();
     }
 }

@@ -1,10 +1,13 @@
 package io.annulus.spi.version;
 
 import io.annulus.api.version.Dot;
+import io.annulus.api.version.Stamp;
 import io.annulus.api.version.Versioned;
 import io.annulus.api.version.Versioning;
 import io.annulus.spi.consensus.AcceptorState;
 import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import org.osgi.annotation.versioning.ProviderType;
 
@@ -23,9 +26,19 @@ public interface RecordFormat extends Versioning {
     /**
      * What a view shows of a record, without its values.
      *
+     * @param current the siblings that were not passed over
      * @param context as a client gets it; empty for a last-write-wins record
      */
-    record Head(long timestamp, int siblings, byte[] context) {}
+    record Head(long timestamp, int siblings, int current, byte[] context) {}
+
+    /**
+     * The result of an overwrite.
+     *
+     * @param stamp the stamp that the version got
+     * @param isLate whether a later write had come first
+     * @param removed the values that had been passed over, and that it has replaced
+     */
+    record Overwritten(byte[] record, Stamp stamp, boolean isLate, List<Versioned> removed) {}
 
     /** Reads a record that was just verified or encoded, without a checksum or a copy of its values. */
     Head head(byte[] record);
@@ -54,6 +67,43 @@ public interface RecordFormat extends Versioning {
     /** The record without earliest times and seal, for a ring below feature level 4. A corrupt record is returned as it is. */
     byte[] withoutBounds(byte[] record);
 
+    /**
+     * The record after an overwrite by an owner: it replaces everything that {@code seen} has, and its timestamp is raised above all that. The
+     * rules of {@link #update} for the dot apply. This and the next three methods need feature level 5.
+     *
+     * @param seen the owner's record, joined with the outlines of other owners
+     */
+    Overwritten overwrite(Optional<byte[]> seen, Stamp stamp, Optional<byte[]> value);
+
+    /** The same under a write id, whose timestamp is fixed. If {@code seen} has a later version, or this one, it replaces nothing, so {@code seen} must not come from outlines. */
+    Overwritten overwriteNamed(Optional<byte[]> seen, Stamp stamp, Optional<byte[]> value);
+
+    /** The delta of an overwrite that replaces the earlier versions of its origin, which must all have earlier timestamps. */
+    byte[] overwriteOwn(Stamp stamp, Optional<byte[]> value);
+
+    /**
+     * As {@link #update}, for a value that was computed from what it replaces. It takes their rank, so that an overwrite which beats them beats it too.
+     *
+     * @param basis from {@link #basisOf}; empty if the read found no record
+     * @param leastTimestamp its rank if the read found none: later than any tombstone that only some replicas have purged
+     */
+    byte[] successor(Optional<byte[]> local, byte[] basis, Stamp stamp, Optional<byte[]> value, long leastTimestamp);
+
+    /** The context of a causal record with the rank of its values, for {@link #successor}. */
+    byte[] basisOf(byte[] record);
+
+    /** Whether a causal record has an overwrite that beats everything in a basis. */
+    boolean overrules(byte[] record, byte[] basis);
+
+    /** Whether only a ring at feature level 5 can read a record. It accepts any bytes. Fast. */
+    boolean isRanked(byte[] record);
+
+    /** Whether a verified record has a value that was passed over. Fast for most records. */
+    boolean hasPassedOver(byte[] record);
+
+    /** A causal record in which the values that were passed over are replaced, with a timestamp that is not before the given one. */
+    byte[] withoutPassedOver(byte[] record, long timestamp);
+
     /** The context that a client would get for a causal record. */
     byte[] contextOf(byte[] record);
 
@@ -68,9 +118,11 @@ public interface RecordFormat extends Versioning {
         return contextSize(record) > TOLERATED_ORIGINS && retirable(record) > TOLERATED_ORIGINS;
     }
 
-    /** Whether a verified record holds a value and needs no step of retirement. */
+    /** Whether a verified record holds a value, and a purge round has nothing to do for it. */
     default boolean isPlainValue(byte[] record) {
-        return !isTombstone(record) && (contextSize(record) <= 1 || markedMillis(record) == 0 && !isGrown(record));
+        return !isTombstone(record)
+                && !hasPassedOver(record)
+                && (contextSize(record) <= 1 || markedMillis(record) == 0 && !isGrown(record));
     }
 
     /** The wall time of a record's marks, or 0 if it has none. */

@@ -11,13 +11,44 @@ import java.util.List;
  * @param timestamp greatest timestamp ever joined into it
  * @param context all dots that it has seen
  * @param siblings the live ones, in order of their dots, each in the context
+ * @param overwrite the rank of the latest overwrite ever joined into it; siblings below it are passed over
  */
-record CausalRecord(long timestamp, CausalContext context, List<Cell> siblings) {
+record CausalRecord(long timestamp, CausalContext context, List<Cell> siblings, Rank overwrite) {
 
-    static final CausalRecord EMPTY = new CausalRecord(0, CausalContext.EMPTY, List.of());
+    static final CausalRecord EMPTY = new CausalRecord(0, CausalContext.EMPTY, List.of(), Rank.NONE);
 
     CausalRecord {
         siblings = List.copyOf(siblings);
+    }
+
+    CausalRecord with(CausalContext other) {
+        return new CausalRecord(timestamp, other, siblings, overwrite);
+    }
+
+    CausalRecord with(List<Cell> others) {
+        return new CausalRecord(timestamp, context, others, overwrite);
+    }
+
+    boolean isPassedOver(Cell sibling) {
+        return sibling.rank().isBelow(overwrite);
+    }
+
+    /** The number of siblings that were not passed over. */
+    int current() {
+        int count = 0;
+        for (Cell cell : siblings) {
+            count += isPassedOver(cell) ? 0 : 1;
+        }
+        return count;
+    }
+
+    /** The greatest rank in it. */
+    Rank top() {
+        Rank top = overwrite;
+        for (Cell cell : siblings) {
+            top = top.max(cell.rank());
+        }
+        return top;
     }
 
     /** The join: siblings that both have, or one has and the other has not seen; the union of the contexts. */
@@ -36,7 +67,7 @@ record CausalRecord(long timestamp, CausalContext context, List<Cell> siblings) 
             }
         }
         long later = Long.compareUnsigned(timestamp, other.timestamp) >= 0 ? timestamp : other.timestamp;
-        return new CausalRecord(later, context.join(other.context), kept);
+        return new CausalRecord(later, context.join(other.context), kept, overwrite.max(other.overwrite));
     }
 
     /** See {@link io.annulus.spi.version.RecordFormat#without}. */
@@ -53,11 +84,12 @@ record CausalRecord(long timestamp, CausalContext context, List<Cell> siblings) 
         for (Cell cell : kept) {
             rest = rest.with(cell.dot());
         }
-        return new CausalRecord(timestamp, rest, kept);
+        return new CausalRecord(timestamp, rest, kept, overwrite);
     }
 
     boolean sameContentAs(CausalRecord other) {
         if (timestamp != other.timestamp
+                || !overwrite.equals(other.overwrite)
                 || siblings.size() != other.siblings.size()
                 || !context.equals(other.context)) {
             return false;

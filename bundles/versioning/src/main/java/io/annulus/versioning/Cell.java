@@ -1,14 +1,41 @@
 package io.annulus.versioning;
 
 import io.annulus.api.version.Dot;
+import io.annulus.api.version.Stamp;
 import io.annulus.api.version.Versioned;
 import java.util.Arrays;
 
 /** A sibling whose value still stands in the bytes of a record, so that a join copies it once. */
-record Cell(Dot dot, long timestamp, long expiryMillis, byte[] source, int offset, int length) {
+record Cell(Dot dot, long timestamp, long expiryMillis, byte[] source, int offset, int length, Rank rank) {
+
+    /** A cell that ranks by its own timestamp. */
+    Cell(Dot dot, long timestamp, long expiryMillis, byte[] source, int offset, int length) {
+        this(dot, timestamp, expiryMillis, source, offset, length, Rank.of(timestamp, dot));
+    }
+
+    static Cell of(Stamp stamp, byte[] value) {
+        return new Cell(stamp.dot(), stamp.timestamp(), stamp.expiryMillis(), value, 0, value.length);
+    }
+
+    Cell ranked(Rank other) {
+        return new Cell(dot, timestamp, expiryMillis, source, offset, length, other);
+    }
+
+    boolean hasInheritedRank() {
+        return !rank.equals(Rank.of(timestamp, dot));
+    }
 
     Versioned toVersioned() {
-        return new Versioned(dot, timestamp, expiryMillis, Arrays.copyOfRange(source, offset, offset + length));
+        return toVersioned(Rank.NONE);
+    }
+
+    Versioned toVersioned(Rank overwrite) {
+        return new Versioned(
+                dot,
+                timestamp,
+                expiryMillis,
+                Arrays.copyOfRange(source, offset, offset + length),
+                rank.isBelow(overwrite));
     }
 
     boolean isExpired(long nowMillis) {
@@ -16,13 +43,14 @@ record Cell(Dot dot, long timestamp, long expiryMillis, byte[] source, int offse
     }
 
     Cell withoutValue() {
-        return new Cell(dot, timestamp, expiryMillis, source, offset, 0);
+        return new Cell(dot, timestamp, expiryMillis, source, offset, 0, rank);
     }
 
     boolean sameContentAs(Cell other) {
         return dot.equals(other.dot)
                 && timestamp == other.timestamp
                 && expiryMillis == other.expiryMillis
+                && rank.equals(other.rank)
                 && Arrays.equals(
                         source, offset, offset + length, other.source, other.offset, other.offset + other.length);
     }
@@ -32,6 +60,9 @@ record Cell(Dot dot, long timestamp, long expiryMillis, byte[] source, int offse
         int order = Long.compareUnsigned(left.timestamp, right.timestamp);
         if (order == 0) {
             order = Long.compareUnsigned(left.expiryMillis, right.expiryMillis);
+        }
+        if (order == 0) {
+            order = left.rank.compareTo(right.rank);
         }
         if (order == 0) {
             order = Arrays.compareUnsigned(

@@ -14,6 +14,7 @@ final class RecordCodec {
     private static final byte CAUSAL = 1;
     private static final byte REGISTER = 2;
     private static final byte ACCEPTOR = 3;
+    private static final byte RANKED = 4;
 
     private static final int TIMESTAMP_AT = 2;
     private static final int VECTOR_SIZE_AT = 10;
@@ -42,7 +43,7 @@ final class RecordCodec {
             throw error.apply("its checksum does not match");
         }
         return switch (record[1]) {
-            case CAUSAL -> RecordKind.CAUSAL;
+            case CAUSAL, RANKED -> RecordKind.CAUSAL;
             case REGISTER, ACCEPTOR -> RecordKind.LAST_WRITE_WINS;
             default -> throw error.apply("it has unknown kind " + record[1]);
         };
@@ -61,9 +62,10 @@ final class RecordCodec {
         int headers = CAUSAL_HEADER_BYTES
                 + DotTable.sizeOf(context)
                 + SIBLING_BYTES * record.siblings().size();
-        byte[] bytes = new byte[Math.addExact(headers + Bytes.CRC_BYTES, valueBytes)];
+        int rankBytes = RankTable.sizeOf(record);
+        byte[] bytes = new byte[Math.addExact(headers + rankBytes + Bytes.CRC_BYTES, valueBytes)];
         bytes[0] = FORMAT;
-        bytes[1] = CAUSAL;
+        bytes[1] = rankBytes == 0 ? CAUSAL : RANKED;
         Bytes.putLong(bytes, TIMESTAMP_AT, record.timestamp());
         Bytes.putInt(bytes, VECTOR_SIZE_AT, context.vector().size());
         Bytes.putInt(bytes, CLOUD_SIZE_AT, context.cloud().size());
@@ -77,6 +79,9 @@ final class RecordCodec {
             at += Integer.BYTES;
             System.arraycopy(cell.source(), cell.offset(), bytes, valueAt, cell.length());
             valueAt += cell.length();
+        }
+        if (rankBytes > 0) {
+            RankTable.write(bytes, valueAt, record);
         }
         return Bytes.seal(bytes);
     }
@@ -104,12 +109,19 @@ final class RecordCodec {
         DotTable.checkPairs(record, cloudAt, cloudSize, false, error);
         CausalContext context = DotTable.read(record, CAUSAL_HEADER_BYTES, vectorSize, cloudSize);
         DotTable.checkNormal(context, cloudSize, error);
-        List<Cell> cells = cells(record, headersAt, valuesAt, siblings, error);
-        checkSeen(cells, context, error);
-        return new CausalRecord(Bytes.getLong(record, TIMESTAMP_AT), context, cells);
+        Cell[] cells = cells(record, headersAt, valuesAt, siblings, error);
+        int valuesEnd = siblings == 0 ? valuesAt : cells[siblings - 1].offset() + cells[siblings - 1].length();
+        int end = TimeBounds.offsetIn(record);
+        if (!isRanked(record) && valuesEnd != end) {
+            throw error.apply("it has " + (end - valuesEnd) + " extra bytes after its last value");
+        }
+        Rank overwrite = isRanked(record) ? RankTable.read(record, valuesEnd, end, cells, error) : Rank.NONE;
+        List<Cell> ranked = List.of(cells);
+        checkSeen(ranked, context, error);
+        return new CausalRecord(Bytes.getLong(record, TIMESTAMP_AT), context, ranked, overwrite);
     }
 
-    private static List<Cell> cells(
+    private static Cell[] cells(
             byte[] record, int headersAt, int valuesAt, int count, Function<String, RuntimeException> error) {
         Cell[] cells = new Cell[count];
         int end = TimeBounds.offsetIn(record);
@@ -126,10 +138,7 @@ final class RecordCodec {
             cells[i] = new Cell(dot, timestamp, Bytes.getLong(record, at + EXPIRY_IN_SIBLING), record, valueAt, length);
             valueAt += length;
         }
-        if (valueAt != end) {
-            throw error.apply("it has " + (end - valueAt) + " extra bytes after its last value");
-        }
-        return List.of(cells);
+        return cells;
     }
 
     private static void checkSeen(List<Cell> cells, CausalContext context, Function<String, RuntimeException> error) {
@@ -178,7 +187,12 @@ final class RecordCodec {
 
     /** Whether a record whose {@link #kindOf} was checked has siblings and a context. */
     static boolean isCausal(byte[] record) {
-        return record[1] == CAUSAL;
+        return record[1] == CAUSAL || record[1] == RANKED;
+    }
+
+    /** Whether any bytes look like a causal record with ranks. */
+    static boolean isRanked(byte[] record) {
+        return record.length > 1 && record[1] == RANKED;
     }
 
     /** The timestamp, unsigned, of what looks like a last-write-wins record. */

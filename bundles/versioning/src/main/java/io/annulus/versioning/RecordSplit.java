@@ -45,15 +45,17 @@ final class RecordSplit {
 
     private void addSiblings(int maxBytes) {
         List<Cell> batch = new ArrayList<>();
-        long bytes = RECORD_BYTES;
+        int rankBytes = RankTable.sizeOf(record) == 0 ? 0 : Rank.BYTES;
+        long bytes = RECORD_BYTES + rankBytes;
         for (Cell cell : record.siblings()) {
-            if (!batch.isEmpty() && bytes + SIBLING_BYTES + cell.length() > maxBytes) {
+            int cellBytes = SIBLING_BYTES + cell.length() + (cell.hasInheritedRank() ? RankTable.ENTRY_BYTES : 0);
+            if (!batch.isEmpty() && bytes + cellBytes > maxBytes) {
                 add(VersionVector.EMPTY, batch.stream().map(Cell::dot).toList(), batch);
                 batch.clear();
-                bytes = RECORD_BYTES;
+                bytes = RECORD_BYTES + rankBytes;
             }
             batch.add(cell);
-            bytes += SIBLING_BYTES + cell.length();
+            bytes += cellBytes;
         }
         add(VersionVector.EMPTY, batch.stream().map(Cell::dot).toList(), batch);
     }
@@ -94,7 +96,7 @@ final class RecordSplit {
     private void add(VersionVector vector, List<Dot> dots, List<Cell> siblings) {
         CausalContext context = CausalContext.of(vector, dots);
         if (context.size() > 0 || parts.isEmpty()) {
-            parts.add(new CausalRecord(record.timestamp(), context, siblings));
+            parts.add(record.with(context).with(siblings));
         }
     }
 }

@@ -9,7 +9,6 @@ import io.annulus.api.version.Stamp;
 import io.annulus.api.version.Versioned;
 import io.annulus.spi.consensus.AcceptorState;
 import io.annulus.spi.version.RecordFormat;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -18,12 +17,6 @@ import java.util.function.UnaryOperator;
 
 /** Records of dotted version vector sets and of last-write-wins registers. Stateless; any thread. */
 public final class RecordVersioning implements RecordFormat {
-
-    /**
-     * Most entries and dots in the context of a record that is written here. It is half of what a record may hold, so that
-     * the join of any two contexts that were written at one time still fits.
-     */
-    static final int MAX_WRITTEN = DotTable.MAX_ENTRIES / 2;
 
     private static final byte[] NOTHING = new byte[0];
 
@@ -76,33 +69,79 @@ public final class RecordVersioning implements RecordFormat {
      */
     @Override
     public byte[] update(Optional<byte[]> local, byte[] context, Stamp stamp, Optional<byte[]> value) {
-        CausalContext seen = clientContext(context, stamp.dot());
-        CausalRecord before = local.map(RecordVersioning::openCausal).orElse(CausalRecord.EMPTY);
-        Dot dot = stamp.dot();
-        long latest = before.context().greatest(dot.origin());
-        if (latest >= dot.sequence()) {
-            throw new IllegalStateException("Dot " + dot + " is stale: the local record already includes sequence "
-                    + latest + " of its origin. Allocate the dot after reading the record.");
-        }
-        List<Cell> siblings = new ArrayList<>(before.siblings().size() + 1);
-        for (Cell cell : before.siblings()) {
-            if (!seen.contains(cell.dot())) {
-                siblings.add(cell);
-            }
-        }
-        value.ifPresent(bytes -> siblings.add(cell(stamp, bytes)));
-        siblings.sort((left, right) -> left.dot().compareTo(right.dot()));
-        CausalContext united = before.context().join(seen).raised(dot.origin(), dot.sequence());
-        checkSize(united);
-        long timestamp = Long.compareUnsigned(before.timestamp(), stamp.timestamp()) >= 0
-                ? before.timestamp()
-                : stamp.timestamp();
-        return changed(local.orElse(NOTHING), new CausalRecord(timestamp, united, siblings));
+        Seen seen = CausalWrites.before(stamp.dot(), context);
+        CausalRecord before = openCausal(local);
+        Rank rank = CausalWrites.rankOf(stamp, seen, before);
+        return changed(local.orElse(NOTHING), CausalWrites.onTop(before, seen, stamp, rank, value));
+    }
+
+    @Override
+    public byte[] successor(
+            Optional<byte[]> local, byte[] basis, Stamp stamp, Optional<byte[]> value, long leastTimestamp) {
+        Seen seen = CausalWrites.before(stamp.dot(), basis);
+        Rank rank = seen.top().isNone() ? new Rank(leastTimestamp, 1) : seen.top();
+        return changed(local.orElse(NOTHING), CausalWrites.onTop(openCausal(local), seen, stamp, rank, value));
+    }
+
+    @Override
+    public Overwritten overwrite(Optional<byte[]> seen, Stamp stamp, Optional<byte[]> value) {
+        CausalRecord before = openCausal(seen);
+        Stamp raised = CausalWrites.above(before, stamp);
+        Seen all = CausalWrites.overwriting(before.context(), raised);
+        byte[] record = changed(seen.orElse(NOTHING), CausalWrites.onTop(before, all, raised, all.top(), value));
+        return new Overwritten(record, raised, false, CausalWrites.passedOver(before));
+    }
+
+    @Override
+    public Overwritten overwriteNamed(Optional<byte[]> seen, Stamp stamp, Optional<byte[]> value) {
+        CausalRecord before = openCausal(seen);
+        Seen all = CausalWrites.overwriting(before.context(), stamp);
+        boolean isRepeated = before.context().contains(stamp.dot());
+        boolean replaces = !isRepeated && before.top().isBelow(all.top());
+        CausalRecord after = before.join(
+                CausalWrites.delta(replaces ? all : all.with(CausalContext.EMPTY), stamp, all.top(), value));
+        return new Overwritten(
+                changed(seen.orElse(NOTHING), after),
+                stamp,
+                !isRepeated && all.top().isBelow(before.overwrite()),
+                replaces ? CausalWrites.passedOver(before) : List.of());
+    }
+
+    @Override
+    public byte[] overwriteOwn(Stamp stamp, Optional<byte[]> value) {
+        Seen own = CausalWrites.overwriting(
+                CausalContext.EMPTY.raised(stamp.dot().origin(), stamp.dot().sequence()), stamp);
+        return RecordCodec.encode(CausalWrites.delta(own, stamp, own.top(), value));
+    }
+
+    @Override
+    public byte[] basisOf(byte[] record) {
+        return ContextCodec.encode(Seen.basisOf(openCausal(record)));
+    }
+
+    @Override
+    public boolean overrules(byte[] record, byte[] basis) {
+        return ContextCodec.decode(basis).top().isBelow(openCausal(record).overwrite());
+    }
+
+    @Override
+    public boolean isRanked(byte[] record) {
+        return RecordCodec.isRanked(record);
+    }
+
+    @Override
+    public boolean hasPassedOver(byte[] record) {
+        return isRanked(record) && RecordCodec.decodeCausal(record).current() < RecordCodec.values(record);
+    }
+
+    @Override
+    public byte[] withoutPassedOver(byte[] record, long timestamp) {
+        return changed(record, CausalWrites.withoutPassedOver(openCausal(record), timestamp));
     }
 
     @Override
     public byte[] delta(byte[] context, Stamp stamp, Optional<byte[]> value) {
-        return deltaOf(clientContext(context, stamp.dot()), stamp, value);
+        return deltaOf(CausalWrites.before(stamp.dot(), context), stamp, value);
     }
 
     @Override
@@ -110,11 +149,9 @@ public final class RecordVersioning implements RecordFormat {
         return deltaOf(ContextCodec.decode(context), stamp, value);
     }
 
-    private static byte[] deltaOf(CausalContext context, Stamp stamp, Optional<byte[]> value) {
-        CausalContext seen = context.with(stamp.dot());
-        checkSize(seen);
-        List<Cell> siblings = value.map(bytes -> List.of(cell(stamp, bytes))).orElse(List.of());
-        return RecordCodec.encode(new CausalRecord(stamp.timestamp(), seen, siblings));
+    private static byte[] deltaOf(Seen seen, Stamp stamp, Optional<byte[]> value) {
+        return RecordCodec.encode(
+                CausalWrites.delta(seen, stamp, CausalWrites.rankOf(stamp, seen, CausalRecord.EMPTY), value));
     }
 
     @Override
@@ -123,7 +160,7 @@ public final class RecordVersioning implements RecordFormat {
         for (Dot dot : dots) {
             seen = seen.with(dot);
         }
-        return RecordCodec.encode(new CausalRecord(timestamp, seen, List.of()));
+        return RecordCodec.encode(new CausalRecord(timestamp, seen, List.of(), Rank.NONE));
     }
 
     @Override
@@ -137,7 +174,7 @@ public final class RecordVersioning implements RecordFormat {
 
     @Override
     public byte[] register(Stamp stamp, Optional<byte[]> value) {
-        return RecordCodec.encode(new Register(cell(stamp, value.orElse(NOTHING)), value.isEmpty()));
+        return RecordCodec.encode(new Register(Cell.of(stamp, value.orElse(NOTHING)), value.isEmpty()));
     }
 
     @Override
@@ -161,13 +198,12 @@ public final class RecordVersioning implements RecordFormat {
     @Override
     public Head head(byte[] record) {
         if (!RecordCodec.isCausal(record)) {
-            return new Head(RecordCodec.timestampOfRegister(record), RecordCodec.values(record), NOTHING);
+            int values = RecordCodec.values(record);
+            return new Head(RecordCodec.timestampOfRegister(record), values, values, NOTHING);
         }
         CausalRecord opened = RecordCodec.decodeCausal(record);
         return new Head(
-                opened.timestamp(),
-                opened.siblings().size(),
-                ContextCodec.encode(ContextMarks.visible(opened.context())));
+                opened.timestamp(), opened.siblings().size(), opened.current(), ContextCodec.encode(Seen.of(opened)));
     }
 
     @Override
@@ -183,9 +219,7 @@ public final class RecordVersioning implements RecordFormat {
                 List<Cell> alive = opened.siblings().stream()
                         .filter(cell -> !cell.isExpired(nowMillis))
                         .toList();
-                yield alive.size() == opened.siblings().size()
-                        ? record
-                        : changed(record, new CausalRecord(opened.timestamp(), opened.context(), alive));
+                yield alive.size() == opened.siblings().size() ? record : changed(record, opened.with(alive));
             }
             case LAST_WRITE_WINS -> {
                 if (RecordCodec.isAcceptorState(record)) {
@@ -278,9 +312,8 @@ public final class RecordVersioning implements RecordFormat {
                     .filter(register -> register.isAsLateAs(floor))
                     .isPresent();
         }
-        CausalContext held = record.map(bytes -> openCausal(bytes).context())
-                .orElse(CausalContext.EMPTY)
-                .join(ContextCodec.decode(context));
+        CausalContext held =
+                openCausal(record).context().join(ContextCodec.decode(context).dots());
         return floor.dots().stream().allMatch(held::contains)
                 && floor.prefixes().stream().allMatch(held.vector()::covers);
     }
@@ -320,9 +353,7 @@ public final class RecordVersioning implements RecordFormat {
     @Override
     public byte[] marked(byte[] record, long nowMillis) {
         CausalRecord opened = openCausal(record);
-        return changed(
-                record,
-                new CausalRecord(opened.timestamp(), ContextMarks.marked(opened, nowMillis), opened.siblings()));
+        return changed(record, opened.with(ContextMarks.marked(opened, nowMillis)));
     }
 
     @Override
@@ -330,12 +361,9 @@ public final class RecordVersioning implements RecordFormat {
         CausalRecord opened = openCausal(record);
         return changed(
                 record,
-                new CausalRecord(
-                        opened.timestamp(),
-                        ContextMarks.visible(opened.context())
-                                .join(CausalContext.of(
-                                        Tallies.onlyUnsettled(opened.context().vector()), List.of())),
-                        opened.siblings()));
+                opened.with(ContextMarks.visible(opened.context())
+                        .join(CausalContext.of(
+                                Tallies.onlyUnsettled(opened.context().vector()), List.of()))));
     }
 
     @Override
@@ -357,28 +385,27 @@ public final class RecordVersioning implements RecordFormat {
 
     @Override
     public byte[] vectorOf(byte[] context) {
-        return ContextCodec.encode(CausalContext.of(ContextCodec.decode(context).vector(), List.of()));
+        Seen seen = ContextCodec.decode(context);
+        return ContextCodec.encode(seen.with(CausalContext.of(seen.dots().vector(), List.of())));
     }
 
     @Override
     public byte[] outline(byte[] record) {
         if (RecordCodec.kindOf(record) == RecordKind.CAUSAL) {
             CausalRecord opened = RecordCodec.decodeCausal(record);
-            return RecordCodec.encode(new CausalRecord(
-                    opened.timestamp(),
-                    opened.context(),
-                    opened.siblings().stream().map(RecordVersioning::emptied).toList()));
+            return RecordCodec.encode(opened.with(
+                    opened.siblings().stream().map(Cell::withoutValue).toList()));
         }
         if (RecordCodec.isAcceptorState(record)) {
             return AcceptorCodec.outline(record);
         }
         Register opened = RecordCodec.decodeRegister(record);
-        return RecordCodec.encode(new Register(emptied(opened.cell()), opened.tombstone()));
+        return RecordCodec.encode(new Register(opened.cell().withoutValue(), opened.tombstone()));
     }
 
     @Override
     public byte[] contextOf(byte[] record) {
-        return ContextCodec.encode(ContextMarks.visible(openCausal(record).context()));
+        return ContextCodec.encode(Seen.of(openCausal(record)));
     }
 
     @Override
@@ -400,11 +427,7 @@ public final class RecordVersioning implements RecordFormat {
         CausalRecord opened = openCausal(record);
         CausalContext context = CausalContext.of(
                 change.apply(opened.context().vector()), opened.context().cloud());
-        return changed(record, new CausalRecord(opened.timestamp(), context, opened.siblings()));
-    }
-
-    private static Cell emptied(Cell cell) {
-        return cell(new Stamp(cell.dot(), cell.timestamp(), cell.expiryMillis()), NOTHING);
+        return changed(record, opened.with(context));
     }
 
     @Override
@@ -418,24 +441,6 @@ public final class RecordVersioning implements RecordFormat {
         return AcceptorCodec.decode(record);
     }
 
-    private static CausalContext clientContext(byte[] context, Dot fresh) {
-        CausalContext seen = ContextCodec.decode(context);
-        long greatest = seen.greatest(fresh.origin());
-        if (greatest >= fresh.sequence()) {
-            throw new IllegalArgumentException("The context is invalid: it includes sequence " + greatest
-                    + " of origin " + Long.toHexString(fresh.origin()) + ", which has only reached sequence "
-                    + fresh.sequence() + ". Pass the context of a read or write result unchanged.");
-        }
-        return seen;
-    }
-
-    private static void checkSize(CausalContext context) {
-        if (context.size() > MAX_WRITTEN && ContextMarks.visible(context).size() > MAX_WRITTEN) {
-            throw new IllegalArgumentException("The key's context has " + context.size() + " entries; the limit is "
-                    + MAX_WRITTEN + ". The write was not applied; use another key.");
-        }
-    }
-
     private static CausalRecord openCausal(byte[] record) {
         RecordKind kind = RecordCodec.kindOf(record);
         if (kind != RecordKind.CAUSAL) {
@@ -444,18 +449,15 @@ public final class RecordVersioning implements RecordFormat {
         return RecordCodec.decodeCausal(record);
     }
 
-    private static Cell cell(Stamp stamp, byte[] value) {
-        return new Cell(stamp.dot(), stamp.timestamp(), stamp.expiryMillis(), value, 0, value.length);
+    private static CausalRecord openCausal(Optional<byte[]> record) {
+        return record.isPresent() ? openCausal(record.get()) : CausalRecord.EMPTY;
     }
 
     private static RecordView viewCausal(CausalRecord record) {
-        List<Versioned> siblings =
-                record.siblings().stream().map(Cell::toVersioned).toList();
-        return new RecordView(
-                RecordKind.CAUSAL,
-                siblings,
-                ContextCodec.encode(ContextMarks.visible(record.context())),
-                record.timestamp());
+        List<Versioned> siblings = record.siblings().stream()
+                .map(cell -> cell.toVersioned(record.overwrite()))
+                .toList();
+        return new RecordView(RecordKind.CAUSAL, siblings, ContextCodec.encode(Seen.of(record)), record.timestamp());
     }
 
     private static RecordView viewRegister(Register register) {

@@ -28,15 +28,21 @@
  *   .  the values, in order of the siblings
  *   .  u32 CRC32C of all before
  *
- * either record in format 2, from feature level 4: the same, with time bounds before the checksum
+ * causal record of kind 4, from feature level 5: the same, with ranks after the values
+ *   .  i64 timestamp and i64 tie of the latest overwrite
+ *   .  for each sibling with an inherited rank: i32 index of the sibling, i64 timestamp, i64 tie
+ *
+ * any of these records in format 2, from feature level 4: the same, with time bounds before the checksum
  *   .  B * (i64 origin, i64 sequence, i64 earliest wall milliseconds of that value)
  *   .  i64 time of the seal: 0 if none is needed, 1 if it is missing
  *   .  i64 digest of the sealed tombstone
  *   .  i32 B
  *
  * context of a client (none at all for a blind put)
- *   0  u8  format, 1
- *   1  i32 V     5  i32 C     9  V * (i64, i64), C * (i64, i64)     .  u32 CRC32C of all before
+ *   0  u8  format, 1 or 5
+ *   1  i32 V     5  i32 C     9  V * (i64, i64), C * (i64, i64)
+ *   .  in format 5: the rank of the latest overwrite, and the greatest rank, each as (i64, i64)
+ *   .  u32 CRC32C of all before
  *
  * value "dots" of the system store
  *   0  u8  format, 2     1  i64 origin of the store     9  i64 origin issued of     17  i64 reserved up to

@@ -103,10 +103,10 @@ class RecordFormatTest {
 
     @Test
     void hiddenEntriesDoNotCountTowardTheLimitOfAContext() {
-        long[] numbers = LongStream.rangeClosed(1, RecordVersioning.MAX_WRITTEN).toArray();
+        long[] numbers = LongStream.rangeClosed(1, CausalWrites.MAX_WRITTEN).toArray();
         byte[] full = format.counted(
                 RecordCodec.encode(new CausalRecord(
-                        1, CausalContext.of(new VersionVector(numbers, numbers), List.of()), List.of())),
+                        1, CausalContext.of(new VersionVector(numbers, numbers), List.of()), List.of(), Rank.NONE)),
                 new Dot(1, 1));
         assertEquals(
                 numbers.length + 1,

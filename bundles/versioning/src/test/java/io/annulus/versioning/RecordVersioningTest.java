@@ -211,12 +211,12 @@ class RecordVersioningTest {
     @Test
     void keyOfTooManySingleVersionsIsRefusedBeforeItsRecordCannotBeRead() {
         List<Dot> dots = new ArrayList<>();
-        for (int i = 1; i <= RecordVersioning.MAX_WRITTEN; i++) {
+        for (int i = 1; i <= CausalWrites.MAX_WRITTEN; i++) {
             dots.add(new Dot(9, 2L * i));
         }
-        byte[] refused = ContextCodec.encode(CausalContext.of(VersionVector.EMPTY, dots));
+        byte[] refused = ContextCodec.encode(Seen.NOTHING.with(CausalContext.of(VersionVector.EMPTY, dots)));
         dots.remove(0);
-        byte[] fits = ContextCodec.encode(CausalContext.of(VersionVector.EMPTY, dots));
+        byte[] fits = ContextCodec.encode(Seen.NOTHING.with(CausalContext.of(VersionVector.EMPTY, dots)));
 
         versioning.verify(versioning.delta(fits, stamp(1, 5), value("b")));
         assertThrows(IllegalArgumentException.class, () -> versioning.delta(refused, stamp(1, 5), value("b")));

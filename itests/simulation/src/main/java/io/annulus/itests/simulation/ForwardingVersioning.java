@@ -242,4 +242,50 @@ public abstract class ForwardingVersioning implements RecordFormat {
     public final byte[] settled(byte[] record) {
         return real.settled(record);
     }
+
+    @Override
+    public Overwritten overwrite(Optional<byte[]> seen, Stamp stamp, Optional<byte[]> value) {
+        return real.overwrite(seen, stamp, value);
+    }
+
+    @Override
+    public Overwritten overwriteNamed(Optional<byte[]> seen, Stamp stamp, Optional<byte[]> value) {
+        return real.overwriteNamed(seen, stamp, value);
+    }
+
+    @Override
+    public byte[] overwriteOwn(Stamp stamp, Optional<byte[]> value) {
+        return real.overwriteOwn(stamp, value);
+    }
+
+    @Override
+    public byte[] successor(
+            Optional<byte[]> local, byte[] basis, Stamp stamp, Optional<byte[]> value, long leastTimestamp) {
+        return real.successor(local, basis, stamp, value, leastTimestamp);
+    }
+
+    @Override
+    public byte[] basisOf(byte[] record) {
+        return real.basisOf(record);
+    }
+
+    @Override
+    public boolean overrules(byte[] record, byte[] basis) {
+        return real.overrules(record, basis);
+    }
+
+    @Override
+    public boolean isRanked(byte[] record) {
+        return real.isRanked(record);
+    }
+
+    @Override
+    public boolean hasPassedOver(byte[] record) {
+        return real.hasPassedOver(record);
+    }
+
+    @Override
+    public byte[] withoutPassedOver(byte[] record, long timestamp) {
+        return real.withoutPassedOver(record, timestamp);
+    }
 }
