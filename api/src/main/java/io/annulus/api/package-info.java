@@ -6,7 +6,7 @@
  * while more than 128 of its callbacks are blocked, its calls fail with an {@link io.annulus.api.OverloadedException}. Do not modify an
  * array that you passed in until the stage completes. Returned arrays belong to the caller.
  */
-@Version("0.3.0")
+@Version("0.4.0")
 package io.annulus.api;
 
 import org.osgi.annotation.versioning.Version;

@@ -4,7 +4,7 @@
  * <p>A record is an opaque, checksummed array of bytes to everyone but the provider of {@link Versioning}. The same bytes
  * are sent, logged, stored, kept as a hint and repaired from.
  */
-@Version("0.2.0")
+@Version("0.3.0")
 package io.annulus.api.version;
 
 import org.osgi.annotation.versioning.Version;

@@ -30,7 +30,13 @@ class ReleasedRedisPortTest {
             GET a; GET absent; GET; MGET a absent; EXISTS a absent; STRLEN a; TYPE a; KEYS *; SCAN 0 MATCH a* COUNT 10 TYPE string
             EXPIRE a 900; PEXPIRE a 900000; TTL a; PTTL a; PERSIST a
             INCR a; DECR a; INCRBY a 2; DECRBY a 2; INCRBY a text; INCRBYFLOAT a 0.5
-            DELIFEQ a other; GETDEL a; DEL a b; UNLINK a b; INFO; HELLO 2; HELLO 9; HELLO 3; GET a3; QUIT
+            SET e 1 EXAT 4102444800; SET e 1 PXAT 4102444800000; SET e 1 KEEPTTL; EXPIRETIME e; PEXPIRETIME e; APPEND e 1; MSET e 1
+            EXPIREAT e 4102444800; PEXPIREAT e 4102444800000; EXPIRE e 900 NX; EXPIRE e 900 XX; EXPIRE e 900 GT; EXPIRE e 900 LT
+            GETEX e; GETEX e EX 900; GETEX e PERSIST; DBSIZE; TIME; ROLE; SENTINEL MASTERS; SENTINEL GET-MASTER-ADDR-BY-NAME mymaster
+            WATCH e; UNWATCH; MULTI; SET e 2; EXEC; MULTI; DISCARD
+            EVAL return(1) 1 e; EVAL_RO return(1) 1 e; EVALSHA unknown 1 e; EVALSHA_RO unknown 1 e; SCRIPT LOAD return(1); SCRIPT EXISTS unknown
+            SUBSCRIBE +switch-master; UNSUBSCRIBE +switch-master; PSUBSCRIBE *; PUNSUBSCRIBE *
+            DELIFEQ a other; GETDEL a; DEL a b; UNLINK a b; FLUSHDB; INFO; HELLO 2; HELLO 9; HELLO 3; GET a3; QUIT
             """.split("; |\n"));
 
     /** @param texts the strings in it, at any depth */

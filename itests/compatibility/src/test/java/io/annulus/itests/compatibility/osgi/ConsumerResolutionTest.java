@@ -37,6 +37,7 @@ class ConsumerResolutionTest {
     private static final Path FIRST = Path.of("baseline/bundles/626fc307/annulus-api.jar");
     private static final Path SECOND = Path.of("baseline/bundles/52352a38/annulus-api.jar");
     private static final Path THIRD = Path.of("baseline/bundles/79e56a9a/annulus-api.jar");
+    private static final Path FOURTH = Path.of("baseline/bundles/4eb56e8d/annulus-api.jar");
     private static final Path TODAY = Artifact.containing(Keyspace.class).location();
     private static final String CALLER = """
         package app;
@@ -75,7 +76,7 @@ class ConsumerResolutionTest {
     @Test
     void aConsumerOfTodayResolvesOnNoRelease() throws Exception {
         Bundle consumer = install(build("today", CALLER, TODAY));
-        for (Path release : List.of(FIRST, SECOND, THIRD)) {
+        for (Path release : List.of(FIRST, SECOND, THIRD, FOURTH)) {
             Bundle api = install(release);
             String message =
                     assertThrows(BundleException.class, consumer::start).getMessage();
@@ -87,7 +88,8 @@ class ConsumerResolutionTest {
     }
 
     static List<Arguments> providerRanges() {
-        return List.of(Arguments.of(FIRST, "[0.1,0.2)"), Arguments.of(THIRD, "[0.2,0.3)"));
+        return List.of(
+                Arguments.of(FIRST, "[0.1,0.2)"), Arguments.of(THIRD, "[0.2,0.3)"), Arguments.of(FOURTH, "[0.3,0.4)"));
     }
 
     @ParameterizedTest
