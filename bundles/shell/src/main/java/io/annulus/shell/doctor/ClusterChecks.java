@@ -4,6 +4,7 @@ import io.annulus.api.Annulus;
 import io.annulus.api.HintStatus;
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.NodeOpinion;
+import io.annulus.api.admin.FeatureLevel;
 import io.annulus.api.admin.Problem;
 import io.annulus.api.cluster.MemberStatus;
 import io.annulus.api.cluster.NodeId;
@@ -33,6 +34,7 @@ final class ClusterChecks {
             new Check("members-serving", ClusterChecks::membersServing),
             new Check("maintenance", ClusterChecks::maintenance),
             new Check("ring-agreement", ClusterChecks::ringAgreement),
+            new Check("feature-level", ClusterChecks::featureLevel),
             new Check("copies", ClusterChecks::copies),
             new Check("racks", ClusterChecks::racks),
             new Check("zones", ClusterChecks::zones),
@@ -178,6 +180,19 @@ final class ClusterChecks {
                             "Operations are retried until all nodes use the same ring epoch.",
                             "This normally resolves within seconds. If it does not, check the network between these nodes with kv:net.");
         });
+    }
+
+    private static Stream<Fault> featureLevel(Patient patient) {
+        return of(patient)
+                .flatMap(annulus -> annulus.ring().ring().stream())
+                .filter(ring -> ring.featureLevel() < FeatureLevel.highest())
+                .flatMap(
+                        ring -> Fault.warning(
+                                "the cluster is at feature level " + ring.featureLevel()
+                                        + ", and this node supports level " + FeatureLevel.highest(),
+                                "Below level 5, concurrent updates of a key are not exact. An overwrite or delete during an outage may not win"
+                                        + " over the earlier value, which then returns.",
+                                "Upgrade every node, then run kv:upgrade --commit. With linked regions, first read docs/runbooks/upgrade.md."));
     }
 
     private static Stream<Fault> copies(Patient patient) {

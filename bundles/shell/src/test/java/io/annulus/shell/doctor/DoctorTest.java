@@ -310,6 +310,14 @@ class DoctorTest {
     }
 
     @Test
+    void aLowFeatureLevelIsAWarningThatAsksForTheRaise() {
+        plant("feature-level", () -> cluster.featureLevel = 4);
+        assertFound();
+        assertEquals(Finding.Severity.WARNING, examine().get(0).severity());
+        assertTrue(examine().get(0).mend().contains("kv:upgrade --commit"));
+    }
+
+    @Test
     void aPeerThatIsDownIsNotCalledSlow() {
         peers.add(new PeerTraffic(cluster.members().get(1).member().endpoint(), "request", 9, 9, 9, 9, 9, 9, 900_000));
         plant("members-down", () -> cluster.second = MemberStatus.DOWN);

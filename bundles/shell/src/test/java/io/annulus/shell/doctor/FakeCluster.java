@@ -15,6 +15,7 @@ import io.annulus.api.OperationFigures;
 import io.annulus.api.Reach;
 import io.annulus.api.ReplicaHolding;
 import io.annulus.api.TombstoneStatus;
+import io.annulus.api.admin.FeatureLevel;
 import io.annulus.api.cluster.Endpoint;
 import io.annulus.api.cluster.Member;
 import io.annulus.api.cluster.MemberStatus;
@@ -48,6 +49,7 @@ final class FakeCluster implements Annulus, Monitored {
 
     final List<String> racks = new ArrayList<>(List.of("r1", "r2", "r3"));
     RingState.Standing standing = RingState.Standing.OWNER;
+    int featureLevel = FeatureLevel.highest();
     StorageStatus.State storage = StorageStatus.State.OPEN;
     MemberStatus second = MemberStatus.UP;
     long refused;
@@ -105,7 +107,8 @@ final class FakeCluster implements Annulus, Monitored {
 
     @Override
     public RingState ring() {
-        return new RingState(Optional.of(new TestRing(EPOCH, owners())), standing, "its disk is new");
+        return new RingState(
+                Optional.of(new TestRing(EPOCH, owners()).atLevel(featureLevel)), standing, "its disk is new");
     }
 
     @Override
