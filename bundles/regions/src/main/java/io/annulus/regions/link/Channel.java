@@ -242,6 +242,17 @@ public final class Channel {
                 .isPresent();
     }
 
+    /** Whether the link is up, and the other region cannot read ranked records. */
+    public boolean refusesRanks() {
+        return welcome.filter(known -> known.featureLevel() < FeatureLevel.FIFTH)
+                .isPresent();
+    }
+
+    /** Whether the link is up, and all nodes of the other region can read ranked records. */
+    public boolean takesRanks() {
+        return isUp() && !refusesRanks();
+    }
+
     public long sentBytes() {
         return sentBytes;
     }

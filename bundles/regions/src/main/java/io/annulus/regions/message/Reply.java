@@ -18,7 +18,14 @@ public sealed interface Reply {
     record Done() implements Reply {}
 
     /** The request has failed, or no reply has come. */
-    record Refused(String why) implements Reply {}
+    record Refused(String why) implements Reply {
+        /** For ranked records. */
+        public static Refused belowFifthLevel(String region) {
+            return new Refused("region " + region
+                    + " needs feature level 5 to store this region's overwrites, deletes and updates;"
+                    + " upgrade every node there, then run kv:upgrade --commit there");
+        }
+    }
 
     /** A member does not run the link yet. */
     record NoLink(String node) implements Reply {

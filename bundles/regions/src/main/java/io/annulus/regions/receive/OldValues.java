@@ -102,7 +102,7 @@ final class OldValues {
         }
     }
 
-    /** Whether the owners' record has marks, and replaces a value of another. */
+    /** Whether the owners' record has marks, and replaces a value of another. A passed-over value counts, because it could return too. */
     private boolean isRetiring(byte[] owners, byte[] record) {
         if (versioning.markedMillis(owners) == 0) {
             return false;

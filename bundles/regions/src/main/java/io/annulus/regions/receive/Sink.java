@@ -1,5 +1,6 @@
 package io.annulus.regions.receive;
 
+import io.annulus.api.admin.FeatureLevel;
 import io.annulus.api.ring.ReplicaSet;
 import io.annulus.api.ring.Replicas;
 import io.annulus.api.ring.RingMember;
@@ -11,6 +12,7 @@ import io.annulus.regions.local.Members;
 import io.annulus.regions.message.Reply;
 import io.annulus.regions.message.Request;
 import io.annulus.spi.region.LinkedKeyspace;
+import io.annulus.spi.region.Links;
 import io.annulus.spi.version.RecordFormat;
 import io.annulus.spi.version.RecordKinds;
 import io.annulus.support.peer.Majority;
@@ -73,6 +75,11 @@ public final class Sink {
         }
         if (local.obstacle().isPresent()) {
             reply.accept(new Reply.Refused("the gateway " + local.obstacle().get()));
+            return;
+        }
+        if (local.featureLevel() < FeatureLevel.FIFTH
+                && ship.records().stream().anyMatch(entry -> versioning.isRanked(entry.record()))) {
+            reply.accept(Reply.Refused.belowFifthLevel(new Links(local.agreed()).name()));
             return;
         }
         if (waitingBytes > MOST_WAITING_BYTES) {

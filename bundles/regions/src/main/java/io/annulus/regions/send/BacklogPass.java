@@ -18,8 +18,10 @@ import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
@@ -28,7 +30,10 @@ import java.util.function.Consumer;
 
 /**
  * One walk along the backlog. It reads each record only when it sends it, so it never sends a value that was deleted since. Its cursor passes an
- * entry once a majority of the owners in the other region holds the record, or a full sync is due for it. Owned by the event loop.
+ * entry once a majority of the owners in the other region holds the record, or a full sync is due for it.
+ *
+ * <p>The cursor also passes a ranked record that the other region cannot read yet, so that it does not hold up other records. The pass then stays
+ * {@linkplain #confirmed unconfirmed} from there, and returns to it when that region's feature level has been raised. Owned by the event loop.
  */
 final class BacklogPass {
     private static final int BATCH_ENTRIES = 512;
@@ -59,7 +64,13 @@ final class BacklogPass {
     private final Deque<Batch> batches = new ArrayDeque<>();
 
     /** Entries before this position are offered first, because they may have been sent already. */
-    private final long offersBefore;
+    private long offersBefore;
+
+    /** By keyspace, why records were withheld. */
+    private final Map<String, String> withheld = new HashMap<>();
+
+    /** The start of the first batch with a withheld record. */
+    private long withheldFrom = Long.MAX_VALUE;
 
     private long cursor;
     private long read;
@@ -83,6 +94,16 @@ final class BacklogPass {
         return cursor;
     }
 
+    /** No entry before this position must be sent again. */
+    long confirmed() {
+        return Math.min(cursor, withheldFrom);
+    }
+
+    /** Why records of a keyspace wait in the backlog. */
+    Optional<String> withheld(String keyspace) {
+        return Optional.ofNullable(withheld.get(keyspace));
+    }
+
     /** Why a batch is being retried. */
     Optional<String> problem() {
         return batches.stream().flatMap(batch -> batch.problem.stream()).findFirst();
@@ -91,7 +112,10 @@ final class BacklogPass {
     /** Lets it go on up to a position that can be read. */
     void advanceTo(long position) {
         limit = Math.max(limit, position);
-        if (!closed && !isReading && read < limit && batches.size() < MOST_BATCHES) {
+        if (!withheld.isEmpty()
+                && (channel.takesRanks() || withheld.keySet().stream().noneMatch(channel.link()::sends))) {
+            returnToWithheld();
+        } else if (!closed && !isReading && read < limit && batches.size() < MOST_BATCHES) {
             isReading = true;
             host.backlog().read(read, limit, BATCH_ENTRIES, Completion.of(this::onRead, failure -> {
                 isReading = false;
@@ -104,6 +128,18 @@ final class BacklogPass {
 
     void close() {
         closed = true;
+    }
+
+    /** The open batches end first. The limit returns too, so that the second pass follows the first ones again. */
+    private void returnToWithheld() {
+        if (!isReading && batches.isEmpty()) {
+            offersBefore = Math.max(offersBefore, read);
+            cursor = withheldFrom;
+            read = withheldFrom;
+            limit = withheldFrom;
+            withheldFrom = Long.MAX_VALUE;
+            withheld.clear();
+        }
     }
 
     private void onRead(Backlog.Batch found) {
@@ -121,6 +157,7 @@ final class BacklogPass {
 
     /** Some entries, which are sent a page at a time. */
     private final class Batch {
+        private final long start = read;
         private final long end;
         private final NavigableMap<String, Set<ByteBuffer>> keys = new TreeMap<>();
         private Optional<String> problem = Optional.empty();
@@ -169,6 +206,15 @@ final class BacklogPass {
             }
         }
 
+        private void fellShort(String keyspace, Reply reply) {
+            if (reply instanceof Reply.Refused) {
+                withheld.put(keyspace, reply.why());
+                withheldFrom = Math.min(withheldFrom, start);
+            } else {
+                rules.fellShort(keyspace, reply);
+            }
+        }
+
         private void sendPage(LinkedKeyspace keyspace, Set<ByteBuffer> left, Consumer<Optional<String>> ended) {
             List<byte[]> included = left.stream()
                     .map(ByteBuffer::array)
@@ -177,8 +223,7 @@ final class BacklogPass {
                             .isPresent())
                     .toList();
             PageOfKeys page = new PageOfKeys(keyspace, included);
-            Consumer<Reply> shortfall =
-                    reply -> rules.fellShort(keyspace.settings().name(), reply);
+            Consumer<Reply> shortfall = reply -> fellShort(keyspace.settings().name(), reply);
             Transfer transfer = outlet.new Transfer(keyspace, true, shortfall, failure -> {
                 offers |= failure.isPresent();
                 if (failure.isEmpty()) {

@@ -100,7 +100,7 @@ final class FullSync {
     private boolean isFirstPart = true;
     private boolean closed;
 
-    /** @param shortfall gets a keyspace, and a {@link Reply.PartlyStored} or {@link Reply.Minority} */
+    /** @param shortfall gets a keyspace, and the shortfall of a {@link Transfer} or a comparison */
     FullSync(LocalRing local, Outlet outlet, Sums sums, List<LinkedKeyspace> due, BiConsumer<String, Reply> shortfall) {
         this.shortfall = shortfall;
         this.local = local;

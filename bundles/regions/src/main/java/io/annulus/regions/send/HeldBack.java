@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The keyspaces of which the other region has refused records that it may have deleted, or lacks owners. They stay out of sync, and their full sync is repeated only
+ * The keyspaces of which the other region has refused records that it may have deleted or cannot read yet, or lacks owners. They stay out of sync, and their full sync is repeated only
  * after a rest, because it sends those records again. Owned by the event loop.
  */
 final class HeldBack {

@@ -81,7 +81,8 @@ public record Outlet(Peers peers, RegionHost host, RecordFormat versioning, Chan
         /**
          * Create it before the records are read.
          *
-         * @param shortfall gets a {@link Reply.PartlyStored} or {@link Reply.Minority}, which is no failure
+         * @param shortfall gets a {@link Reply.PartlyStored}, a {@link Reply.Minority}, or a {@link Reply.Refused} if ranked records were left out.
+         *     None is a failure
          * @param ended gets why it failed, or nothing
          */
         Transfer(
@@ -97,10 +98,11 @@ public record Outlet(Peers peers, RegionHost host, RecordFormat versioning, Chan
         }
 
         /**
-         * @param entries at most {@code RegionRequest.MOST_ITEMS}
+         * @param records at most {@code RegionRequest.MOST_ITEMS}
          * @param offers whether to ask first which of them the other region lacks
          */
-        void start(List<Entry> entries, boolean offers) {
+        void start(List<Entry> records, boolean offers) {
+            List<Entry> entries = channel.refusesRanks() ? unranked(records) : records;
             if (!offers || entries.isEmpty()) {
                 shipDecided(entries);
                 return;
@@ -130,6 +132,17 @@ public record Outlet(Peers peers, RegionHost host, RecordFormat versioning, Chan
 
         void fail(Throwable cause) {
             ended.accept(Optional.of(unreadable(keyspace, cause)));
+        }
+
+        /** A ranked record is never sent without its ranks, because a later write could then lose to an earlier one. */
+        private List<Entry> unranked(List<Entry> records) {
+            List<Entry> unranked = records.stream()
+                    .filter(entry -> !versioning.isRanked(entry.record()))
+                    .toList();
+            if (unranked.size() < records.size()) {
+                shortfall.accept(Reply.Refused.belowFifthLevel(channel.link().region()));
+            }
+            return unranked;
         }
 
         /** An acceptor may hold a value that is never decided.  */

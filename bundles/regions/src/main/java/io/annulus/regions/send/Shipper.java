@@ -108,16 +108,16 @@ public final class Shipper {
 
     void tick() {
         syncs.followMark();
-        if (second.cursor() < backlog.first() || ownsNothing()) {
+        if (cursor() < backlog.first() || ownsNothing()) {
             skipBacklog();
         }
         if (ownsNothing()) {
             syncs.stop();
         }
-        timeline.note(backlog.next(), backlog.recordBytes(), local.now(), second.cursor());
+        timeline.note(backlog.next(), backlog.recordBytes(), local.now(), cursor());
         first.advanceTo(backlog.end());
         second.advanceTo(0);
-        syncs.followSync(lagOf(first));
+        syncs.followSync(lagAt(first.cursor()));
         if (!isPolling
                 && local.millisSince(polledNanos) >= POLL_MILLIS
                 && (second.cursor() < first.cursor()
@@ -157,9 +157,9 @@ public final class Shipper {
         return ledger.remoteId();
     }
 
-    /** The age of the oldest entry that both passes have not passed. */
+    /** The age of the oldest entry that is not confirmed. */
     long backlogMillis() {
-        return lagOf(second);
+        return lagAt(cursor());
     }
 
     /** For how long this node may have held a write that is not confirmed. It is 0 only if there is none. */
@@ -180,15 +180,16 @@ public final class Shipper {
 
     /** Why the other region does not take some records of a keyspace. */
     Optional<String> heldBack(String keyspace) {
-        return syncs.heldBack(keyspace).filter(any -> channel.link().sends(keyspace) && !ownsNothing());
+        return first.withheld(keyspace)
+                .or(() -> second.withheld(keyspace))
+                .or(() -> syncs.heldBack(keyspace))
+                .filter(any -> channel.link().sends(keyspace) && !ownsNothing());
     }
 
     long lagBytes() {
-        return second.cursor() >= backlog.next()
+        return cursor() >= backlog.next()
                 ? 0
-                : Math.max(
-                        backlog.next() - second.cursor(),
-                        backlog.recordBytes() - timeline.passedBytes(second.cursor()));
+                : Math.max(backlog.next() - cursor(), backlog.recordBytes() - timeline.passedBytes(cursor()));
     }
 
     long lastSyncMillis() {
@@ -234,7 +235,7 @@ public final class Shipper {
                         .orElseGet(() -> !syncs.due().isEmpty());
         return new Progress(
                 local.epoch(),
-                isSending ? lagOf(first) : Progress.NOT_SENDING,
+                isSending ? lagAt(first.cursor()) : Progress.NOT_SENDING,
                 isComplete(syncs.areSynced(keyspace.isEmpty() ? keyspaces() : List.of(keyspace))) && !isBeingRebuilt(),
                 isSyncingFirst,
                 status,
@@ -298,7 +299,7 @@ public final class Shipper {
         first.close();
         second.close();
         keyspaces().forEach(syncs::needsSync);
-        begin(backlog.end(), timeline.passedNanos(ownsNothing() ? backlog.end() : second.cursor()));
+        begin(backlog.end(), timeline.passedNanos(ownsNothing() ? backlog.end() : cursor()));
     }
 
     private void onWrite() {
@@ -329,11 +330,16 @@ public final class Shipper {
 
     private void store() {
         storedNanos = local.now();
-        ledger.store(second.cursor(), local.wallMillis() - backlogMillis());
+        ledger.store(cursor(), local.wallMillis() - backlogMillis());
     }
 
-    private long lagOf(BacklogPass pass) {
-        return pass.cursor() >= backlog.next() ? 0 : local.millisSince(timeline.passedNanos(pass.cursor())) + 1;
+    /** Both passes have confirmed every entry before it. */
+    private long cursor() {
+        return Math.min(first.confirmed(), second.confirmed());
+    }
+
+    private long lagAt(long cursor) {
+        return cursor >= backlog.next() ? 0 : local.millisSince(timeline.passedNanos(cursor)) + 1;
     }
 
     private List<String> keyspaces() {

@@ -44,6 +44,9 @@ public final class SyncSchedule {
     private long mark;
     private long syncMark;
 
+    /** Whether the other region was below feature level 5 when the link was last up. */
+    private boolean refusedRanks;
+
     /** The last time at which no full sync waited to begin. */
     private long undueNanos;
 
@@ -110,6 +113,12 @@ public final class SyncSchedule {
             outlet.channel().link().sent().forEach(this::needsSync);
             heldBack.wake();
             minorities.wake();
+        }
+        if (outlet.channel().refusesRanks()) {
+            refusedRanks = true;
+        } else if (refusedRanks && outlet.channel().takesRanks()) {
+            refusedRanks = false;
+            heldBack.wake();
         }
     }
 

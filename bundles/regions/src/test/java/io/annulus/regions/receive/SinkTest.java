@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
+import io.annulus.api.admin.FeatureLevel;
 import io.annulus.api.cluster.MemberStatus;
 import io.annulus.api.cluster.NodeId;
 import io.annulus.api.region.RegionLink;
@@ -69,6 +70,21 @@ class SinkTest {
 
         assertRefused("its ring is recording the new sender");
         assertEquals(List.of(), stored());
+    }
+
+    @Test
+    void aRankedRecordIsStoredOnlyFromTheFifthLevel() {
+        Entry plain = east.entry("a");
+        Entry ranked = new Entry(
+                plain.token(), plain.key(), east.versioning.overwriteOwn(east.stamp(), Optional.of(new byte[1])));
+        east.rings.change(ring -> ring.atLevel(FeatureLevel.FOURTH));
+        ship(east.entry("b"), ranked);
+        assertRefused("region east needs feature level 5");
+        assertEquals(List.of(), stored());
+
+        east.rings.change(ring -> ring.atLevel(FeatureLevel.FIFTH));
+        ship(ranked);
+        assertEquals(List.of(TestRegion.DONE), replies);
     }
 
     @Test
