@@ -171,6 +171,39 @@
     </group>
   </sbe:message>
 
+  <sbe:message name="OutlineQuestions" id="230" description="What does an owner hold of these keys? From feature level 5 on">
+    <field name="ringEpoch" id="1" type="int64"/>
+    <group name="questions" id="2" dimensionType="groupSizeEncoding">
+      <field name="requestId" id="3" type="int64"/>
+      <field name="withPending" id="4" type="Flag"/>
+      <data name="key" id="5" type="Blob"/>
+    </group>
+    <data name="keyspace" id="6" type="Text"/>
+  </sbe:message>
+
+  <sbe:message name="OutlineAnswers" id="231" description="Records without their values; from feature level 5 on">
+    <group name="answers" id="1" dimensionType="groupSizeEncoding">
+      <field name="requestId" id="2" type="int64"/>
+      <field name="status" id="3" type="StatusCode"/>
+      <data name="outline" id="4" type="Blob"/>
+    </group>
+  </sbe:message>
+
+  <sbe:message name="HintedRequest" id="232" description="Which hints of a key does a member store? From feature level 5 on">
+    <field name="requestId" id="1" type="int64"/>
+    <field name="ringEpoch" id="2" type="int64"/>
+    <data name="keyspace" id="3" type="Text"/>
+    <data name="key" id="4" type="Blob"/>
+  </sbe:message>
+
+  <sbe:message name="HintedReply" id="233" description="The join of those hints; from feature level 5 on">
+    <field name="requestId" id="1" type="int64"/>
+    <group name="owed" id="2" dimensionType="groupSizeEncoding">
+      <data name="node" id="3" type="Text"/>
+    </group>
+    <data name="record" id="4" type="Blob"/>
+  </sbe:message>
+
   <sbe:message name="WritesConfirmed" id="77" description="Writes that all owners have synced; from feature level 3 on">
     <group name="hashes" id="1" dimensionType="groupSizeEncoding">
       <field name="hash" id="2" type="int64"/>

@@ -10,15 +10,18 @@ import java.util.Objects;
  */
 public final class Context {
 
-    /** The empty context. A put with it is blind: it replaces no version in a causal keyspace. */
+    /** The empty context, which a key has before its first write. In a causal keyspace a put with it replaces nothing, and adds a sibling. */
     public static final Context NONE = new Context(new byte[0]);
 
     /**
-     * Stands for everything that a quorum holds when the write begins.
+     * Stands for whatever the key holds.
      *
      * @see WriteOptions#overwriting
      */
     public static final Context CURRENT = new Context(new byte[] {3});
+
+    /** The context of options that were given none. It is {@link #CURRENT}, except for a put in a keyspace with a merge function, where it is {@link #NONE}. */
+    public static final Context DEFAULT = new Context(new byte[] {4});
 
     private final byte[] bytes;
 

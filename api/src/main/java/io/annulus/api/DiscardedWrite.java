@@ -5,7 +5,7 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * A write that lost to a later timestamp before it was acknowledged.
+ * A write that lost to a later timestamp.
  *
  * @param keyspace the keyspace's name
  * @param key the key; do not modify it

@@ -38,7 +38,7 @@ import org.osgi.annotation.versioning.ProviderType;
 @ProviderType
 public interface Keyspace {
 
-    /** Reads a key with the keyspace's R. */
+    /** Reads the most recent value of a key; see {@link ReadOptions#defaults}. */
     default CompletionStage<ReadResult> get(byte[] key) {
         return get(key, ReadOptions.defaults());
     }
@@ -73,9 +73,7 @@ public interface Keyspace {
         return Optional.empty();
     }
 
-    /**
-     * Writes a key with the keyspace's W and no context. In a causal keyspace, an existing value stays as a sibling (a concurrent value).
-     */
+    /** Stores or overwrites a value. This node applies the writes of a key in the order of their calls. */
     default CompletionStage<WriteResult> put(byte[] key, byte[] value) {
         return put(key, value, WriteOptions.defaults());
     }
@@ -83,12 +81,12 @@ public interface Keyspace {
     /** Writes a key. */
     CompletionStage<WriteResult> put(byte[] key, byte[] value, WriteOptions options);
 
-    /**
-     * Deletes the versions that the options' context covers or, outside a causal keyspace, the key.
-     *
-     * @throws IllegalArgumentException in a causal keyspace without a context, because that would remove nothing. Pass the context of a
-     *     read, or use {@link WriteOptions#overwriting}
-     */
+    /** Deletes a key, whether or not it has a value. */
+    default CompletionStage<WriteResult> delete(byte[] key) {
+        return delete(key, WriteOptions.defaults());
+    }
+
+    /** Deletes a key, or only the versions that the options' context covers. */
     CompletionStage<WriteResult> delete(byte[] key, WriteOptions options);
 
     /** As {@link #update(byte[], Merge, ReadOptions, WriteOptions)} with the keyspace's R and W. */
@@ -97,12 +95,14 @@ public interface Keyspace {
     }
 
     /**
-     * Reads a key, applies a function to its values and replaces them with the result. It repeats while the coordinator sees siblings after
-     * the write, up to four attempts in all. An attempt that the sibling limit refuses does not count, and is repeated until the write's
-     * timeout. It is not a compare-and-set: concurrent updates may still leave siblings, and in a
-     * last-write-wins keyspace the later one wins. The write options must have no context, because the read supplies it, and no write id.
+     * Reads a key, applies a function to its values and replaces them with the result. The value keeps the key's expiry, unless the write options
+     * have a TTL or this is a {@linkplain #withExpiry view with an expiry}. The write options must have no context and no write id.
      *
-     * <p>Concurrent updates of one causal key with equal options and no session may share a read and a write. Each function then receives
+     * <p>While the key's owners are connected, a causal keyspace applies each update exactly once. If another write came first, the function is
+     * called again, and only its last result is stored. Updates on both sides of a partition, or in two regions, leave siblings, and the next
+     * function receives them all. In a last-write-wins keyspace, the later of two concurrent updates wins.
+     *
+     * <p>Concurrent updates of one key with equal options and no session may share a read and a write. Each function then receives
      * the result of the previous one, and its own result is stored only together with that one.
      *
      * <p>In a linearizable keyspace the update is atomic. It waits for its turn until the write's timeout, and gets a version of its own.
@@ -201,8 +201,8 @@ public interface Keyspace {
      * keyspace.outcome(key, id);                              // or this: was it done?
      * }</pre>
      *
-     * <p>Create an id only for a write that you send. An unused one adds a few bytes to the key's context until that entry is retired. In a
-     * last-write-wins keyspace the id carries the time of the write, so that a late retry replaces nothing newer.
+     * <p>Create an id only for a write that you send. An unused one adds a few bytes to the key's context until that entry is retired. The
+     * id carries the time of the write, so that a late retry replaces nothing newer.
      */
     WriteId newWriteId(byte[] key);
 
@@ -251,13 +251,13 @@ public interface Keyspace {
         throw unsupported("batches");
     }
 
-    /** Writes keys and values as {@link #getAll} reads them. The options cannot have a write id, or a context other than {@link Context#CURRENT}. */
+    /** Writes keys and values as {@link #getAll} reads them. The options cannot have a write id, or the context of a key. */
     default CompletionStage<List<KeyResult<WriteResult>>> putAll(
             List<Map.Entry<byte[], byte[]>> entries, WriteOptions options) {
         throw unsupported("batches");
     }
 
-    /** Deletes keys as {@link #putAll} writes them. In a causal keyspace the options must be {@linkplain WriteOptions#overwriting overwriting}. */
+    /** Deletes keys as {@link #putAll} writes them.  */
     default CompletionStage<List<KeyResult<WriteResult>>> deleteAll(List<byte[]> keys, WriteOptions options) {
         throw unsupported("batches");
     }

@@ -12,7 +12,7 @@ public interface Merge {
     /**
      * The next value.
      *
-     * @param values the live values; empty when the key has none
+     * @param values the current value, or none; several, oldest first, if writes are in conflict
      * @return the new value; empty deletes the key
      */
     Optional<byte[]> apply(List<byte[]> values);

@@ -68,7 +68,10 @@ public record ReadOptions(
         }
     }
 
-    /** The keyspace's default R. */
+    /**
+     * The keyspace's R. If that is a majority, as it is by default, the read also finds the writes that stand-ins hold after an outage, and never
+     * returns an older value than such a read before it. It fails in a range in doubt, where acknowledged writes may be missing.
+     */
     public static ReadOptions defaults() {
         return at(Level.KEYSPACE, 0);
     }
@@ -78,7 +81,7 @@ public record ReadOptions(
         return of(1);
     }
 
-    /** More than half of N. */
+    /** More than half of N. It is cheaper than {@link #defaults}, because it asks no stand-in and does not wait for its read repair. */
     public static ReadOptions quorum() {
         return at(Level.QUORUM, 0);
     }

@@ -5,6 +5,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The result of a read: {@link Found}, {@link Tombstone} or {@link Absent}. */
 public sealed interface ReadResult {
@@ -16,19 +17,25 @@ public sealed interface ReadResult {
     Receipt receipt();
 
     /**
-     * The one value, or empty when there is none.
+     * The most recent value, or empty when there is none.
      *
-     * @throws IllegalStateException when there are siblings
+     * @throws IllegalStateException if writes with a context, or updates on both sides of a partition, are in conflict
      */
     default Optional<byte[]> value() {
         return this instanceof Found found ? Optional.of(found.single()) : Optional.empty();
     }
 
-    /** All live values; empty when there is none. */
+    /** Every value that no write has seen and replaced: the {@linkplain Found#siblings current ones}, and then those that were {@linkplain #passedOver passed over}. */
     default List<byte[]> values() {
-        return this instanceof Found found
-                ? found.siblings().stream().map(Sibling::value).toList()
-                : List.of();
+        List<Sibling> current = this instanceof Found found ? found.siblings() : List.of();
+        return Stream.concat(current.stream(), passedOver().stream())
+                .map(Sibling::value)
+                .toList();
+    }
+
+    /** The values that lost to a later put or delete which did not see them, sorted by dot. They stay until the next write of the key. */
+    default List<Sibling> passedOver() {
+        return List.of();
     }
 
     /** Identifies the versions that were found, for {@link Keyspace#getIfChanged}. It is the same on every node, and 0 only if there is no value. */
@@ -44,14 +51,20 @@ public sealed interface ReadResult {
     }
 
     /**
-     * The key has one value, or several siblings that were written concurrently.
+     * The key has one value, or several siblings that are in conflict.
      *
      * @param siblings at least one, sorted by dot
      * @param context the causal context
      * @param receipt the replicas that replied, and the guarantee that was met
      * @param unmerged why there are siblings although the keyspace has a merge function; otherwise empty
+     * @param passedOver see {@link ReadResult#passedOver}
      */
-    record Found(List<Sibling> siblings, Context context, Receipt receipt, String unmerged) implements ReadResult {
+    record Found(List<Sibling> siblings, Context context, Receipt receipt, String unmerged, List<Sibling> passedOver)
+            implements ReadResult {
+
+        public Found(List<Sibling> siblings, Context context, Receipt receipt, String unmerged) {
+            this(siblings, context, receipt, unmerged, List.of());
+        }
 
         public Found(List<Sibling> siblings, Context context, Receipt receipt) {
             this(siblings, context, receipt, "");
@@ -60,6 +73,7 @@ public sealed interface ReadResult {
         public Found {
             Objects.requireNonNull(unmerged, "unmerged");
             siblings = List.copyOf(siblings);
+            passedOver = List.copyOf(passedOver);
             if (siblings.isEmpty()) {
                 throw new IllegalArgumentException("A Found result must have at least one sibling.");
             }
@@ -87,10 +101,16 @@ public sealed interface ReadResult {
      *
      * @param context the causal context
      * @param receipt the replicas that replied, and the guarantee that was met
+     * @param passedOver see {@link ReadResult#passedOver}
      */
-    record Tombstone(Context context, Receipt receipt) implements ReadResult {
+    record Tombstone(Context context, Receipt receipt, List<Sibling> passedOver) implements ReadResult {
+
+        public Tombstone(Context context, Receipt receipt) {
+            this(context, receipt, List.of());
+        }
 
         public Tombstone {
+            passedOver = List.copyOf(passedOver);
             Objects.requireNonNull(context, "context");
             Objects.requireNonNull(receipt, "receipt");
         }

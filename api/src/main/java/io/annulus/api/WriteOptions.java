@@ -8,7 +8,7 @@ import java.util.Optional;
  *
  * @param level how many replicas must acknowledge
  * @param acks W if the level is {@link Level#COUNT}, otherwise 0
- * @param context the versions to replace, or {@link Context#NONE} for a blind put
+ * @param context the versions to replace; by default, whatever the key holds
  * @param sloppy whether to allow a sloppy quorum; empty for the keyspace's default
  * @param timeoutMillis the timeout, or 0 for the keyspace's default
  * @param ttlMillis the time to live of a put's value; with 0 it expires only if the keyspace has {@code defaultTtlMillis} or {@code maxTtlMillis}
@@ -73,12 +73,12 @@ public record WriteOptions(
         }
     }
 
-    /** The keyspace's default W, without a context. */
+    /** The keyspace's default W. The write overwrites, except that a put in a keyspace with a merge function adds its value. */
     public static WriteOptions defaults() {
         return new WriteOptions(
                 Level.KEYSPACE,
                 0,
-                Context.NONE,
+                Context.DEFAULT,
                 Optional.empty(),
                 0,
                 0,
@@ -103,23 +103,24 @@ public record WriteOptions(
         return defaults().withLevel(Level.ALL);
     }
 
-    /** A write that replaces what the context covers. */
+    /** A write that replaces only what the context covers. Concurrent values stay beside it as siblings. */
     public static WriteOptions replacing(Context context) {
         return defaults().withContext(context);
     }
 
-    /**
-     * A put or delete that replaces everything that a quorum holds, without fetching the values, so that only concurrent writes leave siblings. If
-     * no quorum replies, it replaces what it could see; its receipt then claims no overlap and counts a fallback. It cannot have a write id. In
-     * other keyspaces than causal ones every write overwrites, and this changes nothing.
-     */
+    /** A put or delete that overwrites in a keyspace with a merge function too. Elsewhere it equals {@link #defaults}. */
     public static WriteOptions overwriting() {
         return replacing(Context.CURRENT);
     }
 
-    /** Whether these options are {@linkplain #overwriting overwriting}, so that their context is not that of a read. */
+    /** Whether these options replace whatever the key holds, because they were given no context. */
     public boolean isOverwriting() {
-        return context.equals(Context.CURRENT);
+        return context.equals(Context.DEFAULT) || context.equals(Context.CURRENT);
+    }
+
+    /** Whether these options name versions to replace, and therefore belong to one key. */
+    public boolean namesVersions() {
+        return !isOverwriting() && !context.isNone();
     }
 
     /** Returns a copy with the given W. */
@@ -218,7 +219,7 @@ public record WriteOptions(
      * @throws IllegalArgumentException if {@code other} sets one of these
      */
     public WriteOptions orElse(WriteOptions other) {
-        if (!other.context.isNone()
+        if (!other.context.isNone() && !other.context.equals(Context.DEFAULT)
                 || other.timeoutMillis != 0
                 || other.ttlMillis != 0
                 || other.session.isPresent()
@@ -248,7 +249,8 @@ public record WriteOptions(
 
     /**
      * Returns a copy with a {@linkplain Keyspace#newWriteId write id}. Retries with the same id, value and context take effect once. An
-     * error describes only its own attempt. Such a write never uses a sloppy quorum.
+     * error describes only its own attempt. Such a write never uses a sloppy quorum. Without a context it overwrites only what is older
+     * than the id, so a late retry replaces nothing newer.
      */
     public WriteOptions withWriteId(WriteId id) {
         return new WriteOptions(

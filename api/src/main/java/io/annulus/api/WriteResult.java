@@ -6,12 +6,12 @@ import java.util.Objects;
 /**
  * The result of a write that enough replicas acknowledged.
  *
- * @param dot the id of the written version; combined {@linkplain Keyspace#update updates} share one
- * @param siblings the number of live values that the coordinator knows of; 0 if all were deleted
+ * @param dot the id of the written version; {@linkplain Keyspace#update updates} or overwrites of one key that were combined share one
+ * @param siblings the number of current values that the coordinator knows of; 0 if all were deleted
  * @param context the coordinator's causal context after the write; a put with it replaces all those values. An update that was combined
  *     with a later one gets the context of its read
- * @param discarded whether an acknowledging replica of a last-write-wins keyspace already had a later value. Reads return that one, and may
- *     never have returned this one
+ * @param discarded whether a later write had arrived first, in a last-write-wins keyspace or before an overwrite with a write id. Reads return
+ *     that one, and may never have returned this one
  * @param receipt the replicas that acknowledged, and the guarantee that was met
  */
 public record WriteResult(Dot dot, int siblings, Context context, boolean discarded, Receipt receipt) {

@@ -22,12 +22,8 @@ final class Codecs {
             case GOSSIP -> new GossipCodec();
             case RING_REQUEST -> new ClusterCodec.OfRingRequest();
             case RING_REPLY -> new ClusterCodec.OfRingReply();
-            case WRITE_REQUEST -> new ReplicaCodec.OfWriteRequest();
-            case WRITE_REPLY -> new ReplicaCodec.OfWriteReply();
             case READ_REQUEST -> new ReplicaCodec.OfReadRequest();
             case READ_REPLY -> new ReplicaCodec.OfReadReply();
-            case COORDINATE_REQUEST -> new CoordinateCodec.OfCoordinateRequest();
-            case COORDINATE_REPLY -> new CoordinateCodec.OfCoordinateReply();
             case RING_VOTE_REQUEST -> new MovementCodec.OfRingVoteRequest();
             case RING_VOTE_REPLY -> new MovementCodec.OfRingVoteReply();
             case MOVE_REQUEST -> new MovementCodec.OfMoveRequest();
@@ -80,10 +76,32 @@ final class Codecs {
             case REGION_REPLY -> new RegionCodec.OfRegionReply();
             case PURGED_REQUEST -> new PurgedCodec.OfPurgedRequest();
             case PURGED_REPLY -> new PurgedCodec.OfPurgedReply();
+            case WRITE_REQUEST, WRITE_REPLY, COORDINATE_REQUEST, COORDINATE_REPLY -> ofWrites(verb);
+            case WRITE_BATCH,
+                    WRITE_REPLIES,
+                    WRITES_CONFIRMED,
+                    OUTLINE_QUESTIONS,
+                    OUTLINE_ANSWERS,
+                    HINTED_REQUEST,
+                    HINTED_REPLY -> ofWrites(verb);
+            case JOIN_REQUEST, JOIN_REPLY, PLAN_REQUEST, PLAN_REPLY, FOUNDING_REQUEST, FOUNDING_REPLY -> ofJoins(verb);
+        };
+    }
+
+    private static Codec<?> ofWrites(Verb verb) {
+        return switch (verb) {
+            case WRITE_REQUEST -> new ReplicaCodec.OfWriteRequest();
+            case WRITE_REPLY -> new ReplicaCodec.OfWriteReply();
+            case COORDINATE_REQUEST -> new CoordinateCodec.OfCoordinateRequest();
+            case COORDINATE_REPLY -> new CoordinateCodec.OfCoordinateReply();
             case WRITE_BATCH -> new WriteBatchCodec.OfWriteBatch();
             case WRITE_REPLIES -> new WriteBatchCodec.OfWriteReplies();
             case WRITES_CONFIRMED -> new WriteBatchCodec.OfWritesConfirmed();
-            case JOIN_REQUEST, JOIN_REPLY, PLAN_REQUEST, PLAN_REPLY, FOUNDING_REQUEST, FOUNDING_REPLY -> ofJoins(verb);
+            case OUTLINE_QUESTIONS -> new OutlinesCodec.OfQuestions();
+            case OUTLINE_ANSWERS -> new OutlinesCodec.OfAnswers();
+            case HINTED_REQUEST -> new HintedCodec.OfRequest();
+            case HINTED_REPLY -> new HintedCodec.OfReply();
+            default -> throw new IllegalArgumentException(verb + " is not a message about writes.");
         };
     }
 

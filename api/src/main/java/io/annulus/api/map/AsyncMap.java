@@ -27,8 +27,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -48,7 +48,7 @@ public final class AsyncMap<K, V> {
 
     /** @param write without a context */
     AsyncMap(Keyspace keyspace, Conversion<K, V> convert, ReadOptions read, WriteOptions write) {
-        if (!write.context().isNone() || write.writeId().isPresent()) {
+        if (write.namesVersions() || write.writeId().isPresent()) {
             throw new IllegalArgumentException(
                     "The options of a map apply to all its keys, so they cannot have a context or a write id. Use the Keyspace for those.");
         }
@@ -106,29 +106,18 @@ public final class AsyncMap<K, V> {
         UnaryOperator<Optional<V>> own = before -> Objects.requireNonNull(
                 ClassLoaders.callWith(function.getClass().getClassLoader(), () -> function.apply(before)),
                 "The function returned null. Return Optional.empty() to remove the key.");
-        if (keyspace.settings().linearizable()) {
-            AtomicReference<Optional<V>> last = new AtomicReference<>();
-            Merge merge = values -> {
-                last.set(own.apply(values.stream().findAny().map(convert::valueOf)));
-                return last.get().map(convert::value);
-            };
-            return keyspace.update(name, merge, read, write)
-                    .thenApply(result -> new Outcome<>(last.get(), result.receipt()));
-        }
-        BiConsumer<ReadResult, WriteResult> observer = MapObserver.of(keyspace).computing(name);
-        return readForUpdate(name).thenCompose(basis -> {
-            ReadResult seen = basis.seen();
-            Optional<V> next = own.apply(valueOf(name, seen));
-            if (next.isEmpty() && !(seen instanceof ReadResult.Found)) {
-                return CompletableFuture.completedStage(new Outcome<>(next, seen.receipt()));
+        AtomicReference<Optional<V>> last = new AtomicReference<>();
+        AtomicInteger discarded = new AtomicInteger();
+        Merge merge = values -> {
+            discarded.set(0);
+            last.set(own.apply(convert.resolve(values, index -> discarded.incrementAndGet())));
+            return last.get().map(convert::value);
+        };
+        return keyspace.update(name, merge, read, write).thenApply(result -> {
+            if (discarded.get() > 0) {
+                MapObserver.of(keyspace).computedOver(discarded.get());
             }
-            WriteOptions replacing = basis.options().withContext(seen.context());
-            return next.map(value -> basis.target().put(name, convert.value(value), replacing))
-                    .orElseGet(() -> keyspace.delete(name, replacing.withTtlMillis(0)))
-                    .thenApply(result -> {
-                        observer.accept(seen, result);
-                        return new Outcome<>(next, result.receipt());
-                    });
+            return new Outcome<>(last.get(), result.receipt());
         });
     }
 
@@ -177,24 +166,6 @@ public final class AsyncMap<K, V> {
 
     AsyncMap<K, V> with(Expiry expiry) {
         return new AsyncMap<>(keyspace.withExpiry(expiry), convert, read, write);
-    }
-
-    /** What a compute has read, and the view through which it writes. */
-    private record Basis(ReadResult seen, Keyspace target, WriteOptions options) {}
-
-    /** A put would look up the expiry again, and find none if the value expired while the function ran. */
-    private CompletionStage<Basis> readForUpdate(byte[] key) {
-        if (keyspace.expiry().filter(Expiry.keep()::equals).isEmpty()) {
-            return keyspace.get(key, read).thenApply(seen -> new Basis(seen, keyspace, write));
-        }
-        return keyspace.getTimed(key, read)
-                .thenApply(timed -> timed.result() instanceof ReadResult.Found found
-                        ? new Basis(
-                                found,
-                                keyspace.withExpiry(
-                                        timed.expiry().map(Expiry::at).orElse(Expiry.never())),
-                                write.withTtlMillis(0))
-                        : new Basis(timed.result(), keyspace, write));
     }
 
     /** Equal values may have different bytes, as JSON with another order of fields has. */

@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
 
 /** Runs a map's codecs and its resolution of siblings, each with its own class loader. Any thread. */
 record Conversion<K, V>(MapName name, Codec<K> keys, Codec<V> values, Siblings<V> siblings) {
@@ -44,18 +46,25 @@ record Conversion<K, V>(MapName name, Codec<K> keys, Codec<V> values, Siblings<V
         List<Sibling> sorted = found.siblings().stream()
                 .sorted(Comparator.comparingLong(Sibling::writtenMillis))
                 .toList();
-        List<V> all = sorted.stream().map(sibling -> valueOf(sibling.value())).toList();
-        if (all.size() == 1) {
-            return Optional.of(all.get(0));
+        return resolve(
+                sorted.stream().map(Sibling::value).toList(),
+                index -> discarded.accept(sorted.get(index).dot()));
+    }
+
+    /**
+     * @param oldestFirst the current values of a key
+     * @param discarded takes the indices of the others, if the resolution picks one
+     */
+    Optional<V> resolve(List<byte[]> oldestFirst, IntConsumer discarded) {
+        List<V> all = oldestFirst.stream().map(this::valueOf).toList();
+        if (all.size() <= 1) {
+            return all.stream().findAny();
         }
         V resolved = ClassLoaders.callWith(siblings.getClass().getClassLoader(), () -> siblings.resolve(all));
         if (!(siblings instanceof Merged) && all.stream().anyMatch(value -> value == resolved)) {
             // Equal siblings count too: two increments of one value give the same result.
-            Sibling picked = sorted.get(all.lastIndexOf(resolved));
-            sorted.stream()
-                    .filter(sibling -> sibling != picked)
-                    .map(Sibling::dot)
-                    .forEach(discarded);
+            int picked = all.lastIndexOf(resolved);
+            IntStream.range(0, all.size()).filter(index -> index != picked).forEach(discarded);
         }
         return Optional.of(resolved);
     }

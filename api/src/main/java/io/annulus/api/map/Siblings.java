@@ -4,7 +4,8 @@ import java.util.List;
 import java.util.function.BinaryOperator;
 
 /**
- * How a map turns the values of concurrent writes into one. Only causal keyspaces have such siblings. The next write of the key replaces them.
+ * How a map turns values that are in conflict into one. Computes on both sides of a partition, or in two regions, leave such siblings in a causal
+ * keyspace, and the next write replaces them. Of concurrent puts the latest counts, with no resolution.
  *
  * @param <V> the type of the values
  */
@@ -13,7 +14,7 @@ public interface Siblings<V> {
     /** @param values at least two, the oldest first by the clocks of the nodes that wrote them, and in the same order on every node */
     V resolve(List<V> values);
 
-    /** The value that was written last by the clock. It discards the others, and with them concurrent calls of {@link TypedMap#compute}. */
+    /** The value that was written last by the clock. It discards the others, which the node reports as a problem. */
     static <V> Siblings<V> newest() {
         return values -> values.get(values.size() - 1);
     }

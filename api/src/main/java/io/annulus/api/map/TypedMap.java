@@ -83,7 +83,7 @@ public final class TypedMap<K, V> {
         return Blocking.await(async.expiryOf(key)).value();
     }
 
-    /** Stores or {@linkplain WriteOptions#overwriting overwrites} a value. */
+    /** Stores or overwrites a value. */
     public Receipt put(K key, V value) {
         return Blocking.await(async.put(key, value));
     }
@@ -107,9 +107,8 @@ public final class TypedMap<K, V> {
     }
 
     /**
-     * Replaces a value with a function of it, where empty stands for none, and returns the result. In a linearizable keyspace that is atomic, and
-     * the function may be called again. Elsewhere it is called once, and <b>concurrent calls lose updates</b> unless the map merges their
-     * siblings. The node reports such losses as a problem and in {@link io.annulus.api.Annulus#mapLosses}.
+     * Replaces a value with a function of it, where empty stands for none, and returns the result. It is exact while the key's owners are connected,
+     * and keeps the key's expiry unless the map has a TTL or an expiry. The function may be called again; see {@link Keyspace#update}.
      */
     public Optional<V> compute(K key, UnaryOperator<Optional<V>> function) {
         return Blocking.await(async.compute(key, function)).value();

@@ -12,10 +12,11 @@ import java.util.Optional;
  * @param outcome how it ended
  * @param dot name of the version; empty when none was made, or when it is unknown how the write went and asking would not tell
  * @param composedIn epoch of the ring in which the version was made, when it is unknown how the write went; else 0
- * @param timestamp hybrid timestamp of the version where the last write wins, else 0
+ * @param timestamp hybrid timestamp of the version
  * @param siblings how many live values the key had at the coordinator after the write
  * @param discarded whether a write of a later timestamp had replaced it when it was acknowledged
- * @param context context of the record after the write; empty array when there is none
+ * @param context context of the record after the write; empty array when there is none. With {@code BEHIND}, the outline of
+ *     the record that an update has not seen
  * @param receipt who answered
  * @param explanation one sentence for an outcome other than done, else empty
  */

@@ -166,6 +166,14 @@ public enum Verb {
     UNREADABLE_REQUEST(TrafficKind.CONTROL),
     /** An owner is asked for its vote without a large value. */
     BRIEF_BALLOT_REQUEST(TrafficKind.REQUEST),
+    /** An owner is asked what it holds of the keys that are about to be written. */
+    OUTLINE_QUESTIONS(TrafficKind.REQUEST),
+    /** The owner answers without the values. */
+    OUTLINE_ANSWERS(TrafficKind.REQUEST),
+    /** A member is asked for the writes of a key that it holds for other owners. */
+    HINTED_REQUEST(TrafficKind.REQUEST),
+    /** The member answers. */
+    HINTED_REPLY(TrafficKind.REQUEST),
     ;
 
     private final TrafficKind traffic;

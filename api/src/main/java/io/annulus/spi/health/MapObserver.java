@@ -1,12 +1,9 @@
 package io.annulus.spi.health;
 
 import io.annulus.api.Keyspace;
-import io.annulus.api.ReadResult;
-import io.annulus.api.WriteResult;
 import io.annulus.api.version.Dot;
-import java.util.function.BiConsumer;
 
-/** Learns what the typed maps of one keyspace do with concurrent writes, so that the node can report lost updates. Any thread. */
+/** Learns what the typed maps of one keyspace do with writes that are in conflict, so that the node can report lost updates. Any thread. */
 public interface MapObserver {
     MapObserver NONE = new MapObserver() {};
 
@@ -19,10 +16,8 @@ public interface MapObserver {
         return keyspace instanceof Source source ? source.mapObserver() : NONE;
     }
 
-    /** A compute that is not atomic begins. The result takes its read and its write, if both succeed. */
-    default BiConsumer<ReadResult, WriteResult> computing(byte[] key) {
-        return (seen, written) -> {};
-    }
+    /** A compute has kept one of several values that were in conflict, and replaced this many others. */
+    default void computedOver(int siblings) {}
 
     /** A resolution has picked another sibling of the key than this one. */
     default void discarded(byte[] key, Dot sibling) {}

@@ -1,4 +1,4 @@
-/** The messages that carry several writes at once; not for consumers. */
+/** The messages that carry several writes at once, or ask about earlier ones; not for consumers. */
 @Version("0.2.0")
 package io.annulus.spi.write;
 

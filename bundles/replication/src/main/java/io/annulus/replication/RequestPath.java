@@ -21,6 +21,7 @@ import io.annulus.replication.cas.VoteRecords;
 import io.annulus.replication.catchup.CatchUp;
 import io.annulus.replication.client.Access;
 import io.annulus.replication.client.Clients;
+import io.annulus.replication.client.Discards;
 import io.annulus.replication.context.Maintenance;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Retention;
@@ -54,10 +55,10 @@ import io.annulus.replication.keys.CheckedKeys;
 import io.annulus.replication.keys.ClientReads;
 import io.annulus.replication.keys.ClientWrites;
 import io.annulus.replication.keys.ConsensusKeys;
-import io.annulus.replication.keys.Discards;
 import io.annulus.replication.keys.KeyProtocol;
 import io.annulus.replication.keys.LocalReads;
 import io.annulus.replication.keys.QuorumKeys;
+import io.annulus.replication.keys.QuorumUpdates;
 import io.annulus.replication.keys.StoredKeys;
 import io.annulus.replication.keyspace.KeyspaceRecords;
 import io.annulus.replication.keyspace.RecordParts;
@@ -72,6 +73,7 @@ import io.annulus.replication.load.ReplyMemory;
 import io.annulus.replication.operation.ArgumentChecks;
 import io.annulus.replication.operation.Caller;
 import io.annulus.replication.operation.InForce;
+import io.annulus.replication.operation.OperationSteps;
 import io.annulus.replication.operation.Operations;
 import io.annulus.replication.outcome.Outcomes;
 import io.annulus.replication.read.Reads;
@@ -79,6 +81,7 @@ import io.annulus.replication.region.HostedKeyspace;
 import io.annulus.replication.region.NodeHost;
 import io.annulus.replication.replica.BallotFloors;
 import io.annulus.replication.replica.DirectoryAge;
+import io.annulus.replication.replica.HintedRecords;
 import io.annulus.replication.replica.LocalReplica;
 import io.annulus.replication.replica.PastPurges;
 import io.annulus.replication.replica.PurgeHorizon;
@@ -89,6 +92,7 @@ import io.annulus.replication.tombstone.Forgetter;
 import io.annulus.replication.tombstone.ImportHistory;
 import io.annulus.replication.tombstone.PurgedTimes;
 import io.annulus.replication.truncate.Generations;
+import io.annulus.replication.update.KeyOrder;
 import io.annulus.replication.write.RecordComposer;
 import io.annulus.replication.write.Writes;
 import io.annulus.spi.health.Callbacks;
@@ -159,13 +163,7 @@ final class RequestPath {
         ReplicationConfig config = environment.config();
         LoadConfig load = config.load();
 
-        node = new NodeContext(
-                runtime,
-                environment.messenger(),
-                environment.membership(),
-                environment.rings(),
-                storage.identity().node(),
-                new ReplyMemory(load));
+        node = newContext(environment);
         routes = new Routes(node);
         used = new UsedDefinitions(node, storage.system());
         agreedRetention = new AgreedRetention(
@@ -189,13 +187,15 @@ final class RequestPath {
         Journal journal = new Journal(node, storage, versioning, config.journalBytes(), changes);
         local = new LocalReplica(node, environment.rings(), storage, versioning, intake, journal, age);
 
-        reads = new Reads(node, local, versioning, admission, maintenance, load);
-        composer = new RecordComposer(node, versioning, environment.dots(), retention);
+        reads = new Reads(
+                node, new HintedRecords(node, local, hints, versioning), versioning, admission, maintenance, load);
+        discards = new Discards(runtime);
+        composer = new RecordComposer(node, versioning, environment.dots(), retention, discards);
         writes = new Writes(node, local, keeper, composer, reads, admission, load);
         outcomes = new Outcomes(node, versioning, retention, intake, local, reads, writes);
 
         WriteIds writeIds = new WriteIds(runtime.time(), runtime.random().nextLong(), config.writeIdBytes());
-        discards = new Discards(runtime);
+
         localReads = new LocalReads(node, local, maintenance, versioning, writeIds);
         cutoffs = new Cutoffs(
                 node, versioning, new BallotFloors(storage.system()), new ExpiredValues(node, local, versioning));
@@ -208,11 +208,10 @@ final class RequestPath {
         writers = new WriterStore(storage, runtime.random(), retention::keepMillis);
         drain = new Drain(node, clients, writes, hints, storage, leases);
         annulus = new StoreAnnulus(node, storage, clients, maintenance, drain, retention, operations);
-        Forgetter.Records records = newPurgeRecords(cutoffs.floors());
-        HintStore held = openHints(HeldHints.TABLE, 0);
-        limitSpace(held);
+
+        HintStore held = openHeldHints();
         mayHoldHints = () -> !HintStore.isEmpty(hints.status().with(held.status()));
-        forgetter = new Forgetter(node, records, retention, age, mayHoldHints, horizon, annulus::askViews);
+        forgetter = newForgetter(retention);
         handoff = newHandoff(held);
         leaveReport = new LeaveReport(node, environment.rings(), storage, mayHoldHints);
         tenure = new TenureKeeper(node, storage, leaveReport, hints);
@@ -220,6 +219,16 @@ final class RequestPath {
         annulus.connect(forgetter::status, hints, handoff.held(), reads);
         catchUp = newCatchUp(journal);
         regionHost = newRegionHost(retention, held);
+    }
+
+    private static NodeContext newContext(Environment environment) {
+        return new NodeContext(
+                environment.runtime(),
+                environment.messenger(),
+                environment.membership(),
+                environment.rings(),
+                environment.storage().identity().node(),
+                new ReplyMemory(environment.config().load()));
     }
 
     private VoteRecords newVoteRecords() {
@@ -233,9 +242,20 @@ final class RequestPath {
                 environment.config().maxRecentBytes(), node.runtime().time());
         ClientReads clientReads = new ClientReads(node, versioning, reads, recent);
         ClientWrites clientWrites = new ClientWrites(node, versioning, reads, writes, writeIds, discards);
+        QuorumUpdates updates = new QuorumUpdates(
+                new OperationSteps(node, operations), versioning, clientReads, clientWrites, discards);
         StoredKeys stored = new StoredKeys(node, consensus, new AwayKeys(node, reads, versioning));
         return new ByKind<>(
-                new QuorumKeys(node, clientReads, localReads, clientWrites, outcomes, writeIds, pages),
+                new QuorumKeys(
+                        node,
+                        clientReads,
+                        localReads,
+                        clientWrites,
+                        new KeyOrder(node),
+                        updates,
+                        outcomes,
+                        writeIds,
+                        pages),
                 new ConsensusKeys(node, stored, writeIds, leases, pages));
     }
 
@@ -280,6 +300,11 @@ final class RequestPath {
                 hosted, changes.backlog(), age, retention, discards, annulus::mergeOf, List.of(hints, held));
     }
 
+    private Forgetter newForgetter(Retention retention) {
+        return new Forgetter(
+                node, newPurgeRecords(cutoffs.floors()), retention, age, mayHoldHints, horizon, annulus::askViews);
+    }
+
     private Forgetter.Records newPurgeRecords(BallotFloors floors) {
         RecordFormat versioning = environment.versioning();
         return new Forgetter.Records(
@@ -287,7 +312,7 @@ final class RequestPath {
                 versioning,
                 intake,
                 floors,
-                new Retirer(node, versioning, reads, writes),
+                new Retirer(node, versioning, reads, writes, agreedRetention.retention(), discards),
                 environment.rings().directoryCheck(),
                 purged,
                 leases.purgedTokens());
@@ -312,6 +337,12 @@ final class RequestPath {
                 environment.config().maxHintBytes(),
                 keepMillis,
                 environment.runtime().time());
+    }
+
+    private HintStore openHeldHints() {
+        HintStore held = openHints(HeldHints.TABLE, 0);
+        limitSpace(held);
+        return held;
     }
 
     private HintSpace limitSpace(HintStore store) {
@@ -431,6 +462,7 @@ final class RequestPath {
         agreedRetention.refresh();
         operations.readForIds();
         clients.measure();
+        reads.tick();
         tenure.tick();
         leaveReport.tick();
         lateDeletes.tick();

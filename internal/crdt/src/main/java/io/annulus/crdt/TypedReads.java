@@ -1,6 +1,7 @@
 package io.annulus.crdt;
 
 import io.annulus.api.ReadResult;
+import io.annulus.api.Sibling;
 import io.annulus.api.WrongTypeException;
 import io.annulus.api.type.DataType;
 import io.annulus.api.type.Field;
@@ -22,10 +23,11 @@ public final class TypedReads {
         return new Reading<>(merged(key, type, found).view(), found.receipt());
     }
 
-    /** The merge of all siblings. */
+    /** The merge of the siblings that no delete or put has passed over. */
     static TypedState merged(byte[] key, DataType type, ReadResult found) {
         try {
-            return TypedState.of(key, type, found.values());
+            List<Sibling> current = found instanceof ReadResult.Found some ? some.siblings() : List.of();
+            return TypedState.of(key, type, current.stream().map(Sibling::value).toList());
         } catch (IllegalArgumentException e) {
             throw new WrongTypeException(
                     "Key " + HexFormat.of().formatHex(key) + " is not a " + type + ": it holds " + e.getMessage()

@@ -1,12 +1,10 @@
 package io.annulus.replication.context;
 
 import io.annulus.api.LimitExceededException;
-import io.annulus.api.runtime.Cancellable;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Spreads the read-merge-write rounds of nodes that change one causal key. A node whose write has met others pauses for a random time, which grows with their
+ * Spreads the batches of nodes that change one CRDT. A node whose write has met others pauses for a random time, which grows with their
  * number. It needs no messages, and safety does not depend on it.
  */
 public final class Contention {
@@ -35,24 +33,6 @@ public final class Contention {
         long window = 1 + TimeUnit.NANOSECONDS.toMillis(roundNanos * ROUNDS_PER_RIVAL) * rivals;
         long most = Math.max(1, Math.min(MOST_MILLIS, timeoutMillis / PAUSES_PER_TIMEOUT));
         return 1 + node.runtime().random().nextInt((int) Math.min(window, most));
-    }
-
-    /** Runs a task once, on any thread: after a pause, or earlier if the node closes or its loop fails. Any thread. */
-    public static void afterPause(NodeContext node, int rivals, long roundNanos, long timeoutMillis, Runnable task) {
-        AtomicBoolean hasRun = new AtomicBoolean();
-        Runnable once = () -> {
-            if (!hasRun.getAndSet(true)) {
-                task.run();
-            }
-        };
-        Cancellable watch = node.loop().onFault(fault -> once.run());
-        Runnable end = () -> {
-            watch.cancel();
-            once.run();
-        };
-        if (!node.loop().tryExecute(() -> pause(node, pauseMillis(node, rivals, roundNanos, timeoutMillis), end))) {
-            end.run();
-        }
     }
 
     /** Runs a task after a time, or earlier if the node closes. Event loop only. */

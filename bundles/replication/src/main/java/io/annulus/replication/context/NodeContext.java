@@ -50,6 +50,8 @@ public final class NodeContext implements Peers {
             Verb.WRITE_REPLY,
             Verb.WRITE_REPLIES,
             Verb.READ_REPLY,
+            Verb.OUTLINE_ANSWERS,
+            Verb.HINTED_REPLY,
             Verb.COORDINATE_REPLY,
             Verb.FENCE_REPLY,
             Verb.BALLOT_REPLY,

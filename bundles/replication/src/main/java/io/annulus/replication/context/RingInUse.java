@@ -116,6 +116,11 @@ public final class RingInUse {
         return ring.isPresent() ? ring.get().featureLevel() : FeatureLevel.FIRST;
     }
 
+    /** Whether records may hold the ranks of overwrites and updates. */
+    public boolean hasRanks() {
+        return featureLevel() >= FeatureLevel.FIFTH;
+    }
+
     /**
      * The current placement of a key.
      *

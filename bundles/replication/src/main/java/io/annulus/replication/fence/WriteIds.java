@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Issues write ids. The ids of one key are numbered without gaps under an origin of their own, so they take one entry in the key's
@@ -23,6 +24,9 @@ public final class WriteIds {
 
     private static final long STEP = 0x9e3779b97f4a7c15L;
     private static final int COUNTER_BITS = 16;
+
+    /** The time of a reading and the time since are both rounded down. */
+    private static final int AHEAD_MILLIS = 2;
 
     /** The low bits of a mark are the last sequence, and the high bits count the key's origins. */
     private static final int SEQUENCE_BITS = 20;
@@ -84,6 +88,9 @@ public final class WriteIds {
     /** Written by the event loop, read by all who ask for ids. */
     private volatile Reading reading = new Reading(0, 0, 0, 0);
 
+    /** Raised by all who ask for the ids of causal keys, read by the event loop. */
+    private final AtomicLong latestAhead = new AtomicLong();
+
     /**
      * A source whose origins follow from a random number.
      *
@@ -116,6 +123,31 @@ public final class WriteIds {
         return id.timestamp() != 0
                 ? id
                 : new WriteId(id.origin(), id.sequence(), advanced(last.estimate(), last), id.ringEpoch());
+    }
+
+    /**
+     * Dates an id after every timestamp of this millisecond. An overwrite under it then beats a write that has just ended on another node,
+     * which this node's clock has not observed.
+     */
+    public WriteId ahead(WriteId id) {
+        Reading last = reading;
+        long nextMillis = HybridClock.millisOf(advanced(last.estimate(), last)) + AHEAD_MILLIS;
+        long least = Math.max(id.timestamp(), nextMillis << COUNTER_BITS);
+        return new WriteId(
+                id.origin(),
+                id.sequence(),
+                latestAhead.updateAndGet(before -> isJustBefore(least, before) ? before + 1 : least),
+                id.ringEpoch());
+    }
+
+    /** After a clock was set back, the ids follow it. */
+    private static boolean isJustBefore(long timestamp, long other) {
+        return timestamp <= other && HybridClock.millisOf(other - timestamp) <= AHEAD_MILLIS;
+    }
+
+    /** The time of the last id from {@link #ahead}, which this node's later writes must exceed. */
+    public long latestAhead() {
+        return latestAhead.get();
     }
 
     private long advanced(long timestamp, Reading last) {

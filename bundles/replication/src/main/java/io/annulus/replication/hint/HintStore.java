@@ -177,6 +177,12 @@ public final class HintStore {
         growth.append(hint, record, limit, ended);
     }
 
+    /** Reads the hint of a key for an owner. */
+    public void read(NodeId owner, String keyspace, byte[] key, Completion<Optional<byte[]>> completion) {
+        HintKey hint = new HintKey(owner, keyspace, key);
+        table.read(hint.token(), hint.encode(), completion);
+    }
+
     /** Whether all hints and some more bytes stay within a limit. If not, a census may find that hints have joined. */
     boolean fits(long moreBytes, long limitBytes) {
         boolean fits = counts.bytes() + moreBytes <= limitBytes;

@@ -12,32 +12,28 @@ import io.annulus.api.WriteOptions;
 import io.annulus.api.WriteResult;
 import io.annulus.replication.client.StoreStage;
 import io.annulus.replication.operation.Caller;
-import io.annulus.replication.update.UpdateStore;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Checks one consumer's reads and writes of single keys, and passes them to the keyspace's protocol. Batches, updates, imports and CRDTs are
+ * Checks one consumer's reads and writes of single keys, and passes them to the keyspace's protocol. Batches, imports and CRDTs are
  * made of these. Any thread; never blocks.
  */
-public record CheckedKeys(Caller caller, ByKind<KeyProtocol> protocols) implements UpdateStore {
+public record CheckedKeys(Caller caller, ByKind<KeyProtocol> protocols) {
 
     public KeyProtocol protocol() {
         return protocols.of(caller);
     }
 
-    @Override
     public CheckedKeys with(Expiry expiry) {
         return new CheckedKeys(caller.with(expiry), protocols);
     }
 
-    @Override
     public CompletionStage<TimedRead> getTimed(byte[] key, ReadOptions options) {
         return protocol().getTimed(caller, ownKey(key), Objects.requireNonNull(options, "options"));
     }
 
-    @Override
     public StoreStage<ReadResult> get(byte[] key, ReadOptions options) {
         return get(key, options, 0);
     }
@@ -47,7 +43,6 @@ public record CheckedKeys(Caller caller, ByKind<KeyProtocol> protocols) implemen
         return protocol().get(caller, ownKey(key), Objects.requireNonNull(options, "options"), firstOwners);
     }
 
-    @Override
     public CompletionStage<WriteResult> put(byte[] key, byte[] value, WriteOptions options) {
         return put(key, value, options, 0);
     }
@@ -58,18 +53,14 @@ public record CheckedKeys(Caller caller, ByKind<KeyProtocol> protocols) implemen
         caller.checks().checkWrite(own, options);
         return value.length > caller.settings().maxValueBytes()
                 ? caller.refused(value, options)
-                : write(new PutRequest(own, Optional.of(value), caller.effective(options), firstOwners));
+                : write(new PutRequest(
+                        own, Optional.of(value), caller.effective(options, Optional.of(value)), firstOwners));
     }
 
     public CompletionStage<WriteResult> delete(byte[] key, WriteOptions options, int firstOwners) {
         byte[] own = ownKey(key);
         caller.checks().checkDelete(own, options);
-        return write(new PutRequest(own, Optional.empty(), caller.effective(options), firstOwners));
-    }
-
-    @Override
-    public CompletionStage<WriteResult> deleteSeen(byte[] key, WriteOptions options) {
-        return write(new PutRequest(key.clone(), Optional.empty(), options, 0));
+        return write(new PutRequest(own, Optional.empty(), caller.effective(options, Optional.empty()), firstOwners));
     }
 
     public CompletionStage<ConditionalResult> compareAndSet(

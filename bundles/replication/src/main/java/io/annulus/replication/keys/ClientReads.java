@@ -21,7 +21,10 @@ import io.annulus.replication.read.GetCommand;
 import io.annulus.replication.read.ReadOutcome;
 import io.annulus.replication.read.ReadResults;
 import io.annulus.replication.read.Reads;
+import io.annulus.replication.update.UpdateStore;
 import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 /**
  * Runs clients' reads. A read tries its levels in order within one deadline, and never returns less than its session
@@ -58,7 +61,20 @@ public final class ClientReads {
             return;
         }
         Completion<TimedRead> all = shares ? shared.lead(keyspace.wireName(), command, node.now(), done) : done;
-        new Read(keyspace, command, leftMillis, all).tryLevel(command.options());
+        new Read(keyspace, command, leftMillis, all::onFailure, (result, record) -> all.onResult(result))
+                .tryLevel(command.options());
+    }
+
+    /** Starts the read of an update, which shares nothing, and shows no less than the floor of its command. */
+    void getBasis(KeyspaceState keyspace, GetCommand command, int leftMillis, Completion<UpdateStore.Basis> done) {
+        reads.countRead(command.token());
+        new Read(
+                        keyspace,
+                        command,
+                        leftMillis,
+                        done::onFailure,
+                        (result, record) -> done.onResult(new UpdateStore.Basis(result, record)))
+                .tryLevel(command.options());
     }
 
     private static int levels(ReadOptions options) {
@@ -75,7 +91,9 @@ public final class ClientReads {
     private final class Read implements Completion<ReadOutcome> {
 
         private final KeyspaceState keyspace;
-        private final Completion<TimedRead> completion;
+        private final Consumer<Throwable> failure;
+        private final BiConsumer<TimedRead, Optional<byte[]>> receiver;
+        private final Floor least;
         private final Optional<SessionKey> session;
         private final long deadlineNanos;
         private GetCommand current;
@@ -88,10 +106,17 @@ public final class ClientReads {
         /** When the replicas of a bounded read were asked. */
         private RecentReads.Moment asked;
 
-        Read(KeyspaceState keyspace, GetCommand command, int leftMillis, Completion<TimedRead> completion) {
+        Read(
+                KeyspaceState keyspace,
+                GetCommand command,
+                int leftMillis,
+                Consumer<Throwable> failure,
+                BiConsumer<TimedRead, Optional<byte[]>> receiver) {
             this.keyspace = keyspace;
             this.current = command;
-            this.completion = completion;
+            this.failure = failure;
+            this.receiver = receiver;
+            this.least = command.floor();
             this.session = SessionKey.of(command.options().session(), node, keyspace, command.token());
             this.deadlineNanos = node.now() + leftMillis * 1_000_000L;
         }
@@ -99,7 +124,7 @@ public final class ClientReads {
         void tryLevel(ReadOptions options) {
             staleness = options.staleness();
             current = current.at(options, Math.max(1, leftMillis() / levels(options)))
-                    .after(session.isPresent() ? session.get().floor() : Floor.NONE);
+                    .after(session.isPresent() ? session.get().floor().join(least) : least);
             if (session.isPresent() && session.get().mayBeUnlisted()) {
                 ask(current.atomically());
                 return;
@@ -141,7 +166,7 @@ public final class ClientReads {
                 fallbacks++;
                 tryLevel(next.get());
             } else {
-                completion.onFailure(cause);
+                failure.accept(cause);
             }
         }
 
@@ -198,16 +223,17 @@ public final class ClientReads {
             Receipt receipt = node.sure(
                     fallbacks == 0 ? outcome.receipt() : outcome.receipt().afterFallbacks(fallbacks));
             if (outcome.record().isEmpty()) {
-                completion.onResult(ReadResults.lasting(new ReadResult.Absent(Context.NONE, receipt)));
+                receiver.accept(ReadResults.lasting(new ReadResult.Absent(Context.NONE, receipt)), Optional.empty());
                 return;
             }
             RecordView view = versioning.view(outcome.record().get());
             node.clock().observe(view.timestamp());
             boolean expires = versioning.expiryMillis(outcome.record().get()) != Versioning.NO_EXPIRY;
-            TimeWait.then(node, expires, leftMillis(), completion, () -> {
+            TimeWait.then(node, expires, leftMillis(), Completion.of(none -> {}, failure), () -> {
                 long nowMillis = node.time().millis();
-                completion.onResult(
-                        ReadResults.timed(ReadResults.of(view, receipt, nowMillis), view.siblings(), nowMillis));
+                receiver.accept(
+                        ReadResults.timed(ReadResults.of(view, receipt, nowMillis), view.siblings(), nowMillis),
+                        outcome.record());
             });
         }
 

@@ -20,6 +20,7 @@ import io.annulus.api.version.Dot;
 import io.annulus.api.version.Floor;
 import io.annulus.api.version.Stamp;
 import io.annulus.api.version.Versioned;
+import io.annulus.replication.client.Discards;
 import io.annulus.replication.context.Failures;
 import io.annulus.replication.context.KeyspaceState;
 import io.annulus.replication.context.Lifetime;
@@ -118,7 +119,7 @@ public final class ClientWrites {
         private Floor floor;
         private int fallbacks;
 
-        /** Whether an overwrite could not read a quorum. */
+        /** Whether an overwrite below feature level 5 could not read a quorum. */
         private boolean isPartlyBlind;
 
         Write(
@@ -147,6 +148,7 @@ public final class ClientWrites {
         }
 
         private void begin() {
+            node.clock().observe(writeIds.latestAhead());
             expiryMillis = lifetime.expiryMillis(OptionalLong.empty(), node.time()::millis);
             Optional<LimitExceededException> refusal = request.value().flatMap(any -> keyspace.rules()
                     .maxTtl()
@@ -155,8 +157,8 @@ public final class ClientWrites {
                 completion.onFailure(refusal.get());
             } else if (lifetime.keeps()) {
                 readExpiry();
-            } else if (request.intent() == WriteIntent.OVERWRITE) {
-                readContext(ReadOptions.quorum(), this::withoutQuorum);
+            } else if (readsOwnContext()) {
+                readContext();
             } else {
                 followSession();
             }
@@ -188,7 +190,7 @@ public final class ClientWrites {
                     .map(Versioned::expiryMillis)
                     .orElseGet(() ->
                             lifetime.expiryMillis(ReadResults.expiryMillis(versions, nowMillis), () -> nowMillis));
-            if (request.intent() == WriteIntent.OVERWRITE) {
+            if (readsOwnContext()) {
                 overwrite(outline);
             } else {
                 followSession();
@@ -204,21 +206,26 @@ public final class ClientWrites {
                             .findAny());
         }
 
-        private void readContext(ReadOptions replicas, Consumer<Throwable> failure) {
-            GetCommand read =
-                    new GetCommand(request.token(), request.key(), replicas, (int) Math.max(1, leftMillis() / 3));
-            reads.get(keyspace, read.outlined(), Completion.of(outcome -> overwrite(outcome.record()), failure));
+        /** A coordinator below feature level 5 does not find out what an overwrite replaces. */
+        private boolean readsOwnContext() {
+            return request.intent() == WriteIntent.PLAIN && !node.ring().hasRanks();
         }
 
-        /** A put without any context still stores its value. A delete would do nothing, so it fails. */
+        private void readContext() {
+            GetCommand read = new GetCommand(
+                    request.token(), request.key(), ReadOptions.quorum(), (int) Math.max(1, leftMillis() / 3));
+            reads.get(
+                    keyspace,
+                    read.outlined(),
+                    Completion.of(outcome -> overwrite(outcome.record()), this::withoutQuorum));
+        }
+
+        /** A put still stores its value. A delete could be undone by what it has not seen, so it fails. */
         private void withoutQuorum(Throwable cause) {
-            if (!Failures.mayAskLess(cause) || node.isClosed()) {
-                completion.onFailure(cause);
-            } else if (!isPartlyBlind) {
+            if (Failures.mayAskLess(cause)
+                    && !node.isClosed()
+                    && request.value().isPresent()) {
                 isPartlyBlind = true;
-                fallbacks++;
-                readContext(ReadOptions.one(), this::withoutQuorum);
-            } else if (request.value().isPresent()) {
                 overwrite(Optional.empty());
             } else {
                 completion.onFailure(cause);
@@ -226,11 +233,20 @@ public final class ClientWrites {
         }
 
         private void overwrite(Optional<byte[]> outline) {
-            byte[] seen = outline.map(versioning::contextOf).orElse(new byte[0]);
+            byte[] seen = outline.filter(this::isOlderThanId)
+                    .map(versioning::contextOf)
+                    .orElse(new byte[0]);
             request = request.with(
                     node.ring().featureLevel() >= FeatureLevel.SECOND ? WriteIntent.OVERWRITE : WriteIntent.REPLACE,
                     seen);
             followSession();
+        }
+
+        private boolean isOlderThanId(byte[] outline) {
+            return level.writeId()
+                    .map(id -> versioning.head(outline).timestamp() < id.timestamp()
+                            && !versioning.hasSeen(outline, new Dot(id.origin(), id.sequence())))
+                    .orElse(true);
         }
 
         private void followSession() {
@@ -320,7 +336,10 @@ public final class ClientWrites {
         }
 
         private void deliver(PutOutcome outcome) {
-            if (outcome.discarded()) {
+            node.clock().observe(outcome.timestamp());
+            if (outcome.discarded()
+                    && (keyspace.settings().mode() != KeyspaceMode.CAUSAL
+                            || request.value().isEmpty())) {
                 discards.tell(new DiscardedWrite(keyspace.name(), request.key(), request.value(), outcome.dot()));
             }
             if (level.writeId().isPresent()) {

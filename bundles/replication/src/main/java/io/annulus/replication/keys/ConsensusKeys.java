@@ -36,7 +36,6 @@ import io.annulus.replication.lease.Claims;
 import io.annulus.replication.lease.NodeLeases;
 import io.annulus.replication.operation.Caller;
 import io.annulus.replication.read.ReadResults;
-import io.annulus.replication.update.Updates;
 import io.annulus.spi.consensus.KeyValue;
 import io.annulus.support.loop.Completions;
 import java.time.Duration;
@@ -107,7 +106,7 @@ public record ConsensusKeys(NodeContext node, StoredKeys stored, WriteIds writeI
         return decide(
                 caller,
                 caller.newStage(),
-                command(caller, key, Optional.of(expected), value, caller.effective(options)),
+                command(caller, key, Optional.of(expected), value, options),
                 operationOf(value),
                 options.timeoutMillis(),
                 outcome -> {
@@ -144,7 +143,7 @@ public record ConsensusKeys(NodeContext node, StoredKeys stored, WriteIds writeI
     /** One command, which waits in the key's queue like any other. A failed function is a read, and is reported once that is decided. */
     @Override
     public CompletionStage<WriteResult> update(
-            Caller caller, Updates rounds, byte[] key, Merge merge, ReadOptions read, WriteOptions write) {
+            Caller caller, byte[] key, Merge merge, ReadOptions read, WriteOptions write) {
         Access access = caller.access();
         check(caller, write);
         check(caller, read);
@@ -262,7 +261,7 @@ public record ConsensusKeys(NodeContext node, StoredKeys stored, WriteIds writeI
         refuseIf(caller, options.fallback().isPresent(), "a fallback");
         refuseIf(caller, options.sloppy().orElse(false), "a sloppy quorum");
         refuseIf(caller, !options.spread().equals(Spread.ANY), "a number of racks or synced replicas");
-        refuseIf(caller, !options.context().isNone(), "a causal context");
+        refuseIf(caller, options.namesVersions(), "a causal context");
     }
 
     private static void refuseIf(Caller caller, boolean isAsked, String what) {

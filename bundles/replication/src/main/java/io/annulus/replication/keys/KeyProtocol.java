@@ -16,7 +16,6 @@ import io.annulus.api.bulk.Cursor;
 import io.annulus.api.bulk.Item;
 import io.annulus.replication.client.StoreStage;
 import io.annulus.replication.operation.Caller;
-import io.annulus.replication.update.Updates;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
@@ -39,9 +38,7 @@ public interface KeyProtocol {
 
     CompletionStage<WriteResult> write(Caller caller, PutRequest request);
 
-    /** @param rounds the caller's read-merge-write rounds, for a protocol that cannot apply a function in one step */
-    CompletionStage<WriteResult> update(
-            Caller caller, Updates rounds, byte[] key, Merge merge, ReadOptions read, WriteOptions write);
+    CompletionStage<WriteResult> update(Caller caller, byte[] key, Merge merge, ReadOptions read, WriteOptions write);
 
     CompletionStage<ConditionalResult> compareAndSet(
             Caller caller, byte[] key, Expected expected, Optional<byte[]> value, WriteOptions options);

@@ -7,6 +7,7 @@ import io.annulus.api.version.Floor;
 import io.annulus.replication.context.KeyspaceState;
 import io.annulus.replication.write.Acks;
 import io.annulus.replication.write.PutCommand;
+import io.annulus.replication.write.Replacement;
 import io.annulus.replication.write.WriteIntent;
 import java.util.Optional;
 
@@ -16,17 +17,17 @@ import java.util.Optional;
  * @param token token of the key, computed on the consumer's thread
  * @param key the key
  * @param value the value, empty for a delete
- * @param seen the context of the options; empty until an overwrite has read its own
+ * @param replacement what it replaces
  * @param options the preferred options, with their fallbacks
  * @param firstOwners the number of owners to use, 0 for all
  * @param generation the keyspace's wire name at the time when the value was read, if the write must not outlast a truncation
+ *
  */
 public record PutRequest(
         Token token,
         byte[] key,
         Optional<byte[]> value,
-        WriteIntent intent,
-        byte[] seen,
+        Replacement replacement,
         WriteOptions options,
         int firstOwners,
         Optional<String> generation) {
@@ -36,8 +37,9 @@ public record PutRequest(
                 Token.of(key),
                 key,
                 value,
-                options.isOverwriting() ? WriteIntent.OVERWRITE : WriteIntent.REPLACE,
-                options.isOverwriting() ? new byte[0] : options.context().toBytes(),
+                options.isOverwriting()
+                        ? new Replacement(WriteIntent.PLAIN, new byte[0])
+                        : new Replacement(WriteIntent.REPLACE, options.context().toBytes()),
                 options,
                 firstOwners,
                 Optional.empty());
@@ -58,19 +60,23 @@ public record PutRequest(
                 && level.sloppy().orElse(keyspace.settings().sloppy() && !isCausal);
         AckDemand demand = new AckDemand(Acks.of(level), sloppy, level.spread());
         return new PutCommand(
-                token, key, intent, seen, value, demand, (int) leftMillis, expiryMillis, floor, level.writeId());
+                token, key, replacement, value, demand, (int) leftMillis, expiryMillis, floor, level.writeId());
+    }
+
+    WriteIntent intent() {
+        return replacement.intent();
     }
 
     public PutRequest with(WriteIntent other, byte[] context) {
-        return new PutRequest(token, key, value, other, context, options, firstOwners, generation);
+        return new PutRequest(token, key, value, new Replacement(other, context), options, firstOwners, generation);
     }
 
     public PutRequest onlyIn(String wireName) {
-        return new PutRequest(token, key, value, intent, seen, options, firstOwners, Optional.of(wireName));
+        return new PutRequest(token, key, value, replacement, options, firstOwners, Optional.of(wireName));
     }
 
     /** The memory that the request holds. */
     long bytes() {
-        return (long) key.length + intent.encodedBytes(seen) + (value.isPresent() ? value.get().length : 0);
+        return (long) key.length + replacement.seen().length + (value.isPresent() ? value.get().length : 0);
     }
 }

@@ -31,10 +31,13 @@ import io.annulus.replication.operation.Merging;
 import io.annulus.replication.operation.Operations.Body;
 import io.annulus.replication.outcome.Outcomes;
 import io.annulus.replication.read.GetCommand;
-import io.annulus.replication.update.Updates;
+import io.annulus.replication.update.KeyOrder;
+import io.annulus.replication.update.PendingUpdate;
+import io.annulus.replication.update.UpdateRequest;
 import io.annulus.support.loop.Completions;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -46,6 +49,8 @@ public record QuorumKeys(
         ClientReads reads,
         LocalReads localReads,
         ClientWrites writes,
+        KeyOrder order,
+        QuorumUpdates updates,
         Outcomes outcomes,
         WriteIds writeIds,
         Pages pages)
@@ -132,9 +137,15 @@ public record QuorumKeys(
             if (awaitsRestore.getAsBoolean()) {
                 throw caller.restoreRefusal();
             }
-            IntConsumer write = left ->
-                    writes.put(narrowed(state, request.firstOwners()), request, lifetime, awaitsRestore, left, done);
-            Arrivals.whenArrived(node, state, request.options().session(), leftMillis, done, write);
+            BiConsumer<Integer, Completion<WriteResult>> write = (millis, written) -> Arrivals.whenArrived(
+                    node,
+                    state,
+                    request.options().session(),
+                    millis,
+                    written,
+                    left -> writes.put(
+                            narrowed(state, request.firstOwners()), request, lifetime, awaitsRestore, left, written));
+            order.enter(state, request.key(), new OrderedWrite(node, request, lifetime, leftMillis, write, done));
         };
         WriteOptions options = request.options();
         Operation kind = request.value().isEmpty() ? Operation.DELETE : Operation.PUT;
@@ -158,10 +169,18 @@ public record QuorumKeys(
 
     @Override
     public CompletionStage<WriteResult> update(
-            Caller caller, Updates rounds, byte[] key, Merge merge, ReadOptions read, WriteOptions write) {
+            Caller caller, byte[] key, Merge merge, ReadOptions read, WriteOptions write) {
         ArgumentChecks.checkFresh(read);
         caller.checks().checkLevels(read, key);
-        return rounds.submit(key, merge, read, write, caller.expiry());
+        UpdateRequest request = new UpdateRequest(caller, key, read, write, caller.lifetime(write));
+        StoreStage<WriteResult> stage = caller.newStage();
+        return caller.run(
+                Operation.PUT,
+                key.length,
+                write.timeoutMillis(),
+                stage,
+                (state, leftMillis, done) -> order.enter(
+                        state, key, new PendingUpdate(updates, narrowed(state, 0), request, merge, stage, done)));
     }
 
     @Override
@@ -172,7 +191,8 @@ public record QuorumKeys(
 
     @Override
     public WriteId newWriteId(Caller caller, byte[] key) {
-        return writeIds.dated(writeIds.next(caller.settings().name(), key));
+        WriteId id = writeIds.next(caller.settings().name(), key);
+        return caller.settings().mode() == KeyspaceMode.CAUSAL ? writeIds.ahead(id) : writeIds.dated(id);
     }
 
     @Override

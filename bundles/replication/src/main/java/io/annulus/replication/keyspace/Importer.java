@@ -1,5 +1,6 @@
 package io.annulus.replication.keyspace;
 
+import io.annulus.api.Context;
 import io.annulus.api.Expiry;
 import io.annulus.api.LimitExceededException;
 import io.annulus.api.OutcomeUnknownException;
@@ -78,7 +79,7 @@ abstract class Importer {
                 writerOf(record, values.get(0)).put(record.key(), values.get(0).bytes(), WriteOptions.overwriting());
         for (StoredValue sibling : values.subList(1, values.size())) {
             last = last.thenCompose(before -> writerOf(record, sibling)
-                    .put(record.key(), sibling.bytes(), WriteOptions.defaults())
+                    .put(record.key(), sibling.bytes(), WriteOptions.replacing(Context.NONE))
                     .exceptionally(failure -> {
                         throw new OutcomeUnknownException(
                                 "The key has only some of its siblings now. Write it again. Cause: "

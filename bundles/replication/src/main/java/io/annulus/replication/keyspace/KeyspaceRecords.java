@@ -240,7 +240,7 @@ public final class KeyspaceRecords implements Records, OnDisk, LossHistory, Expo
             return new StoredRecord(
                     key,
                     record,
-                    versioning.view(record).siblings().stream()
+                    versioning.view(record).current().stream()
                             .map(value -> new StoredValue(value.value(), value.expiryMillis()))
                             .toList());
         } catch (CorruptRecordException e) {

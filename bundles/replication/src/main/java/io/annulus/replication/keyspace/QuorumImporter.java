@@ -29,6 +29,9 @@ import java.util.concurrent.CompletionStage;
 
 /** Imports whole records into a causal or last-write-wins keyspace. Any thread; never blocks. */
 final class QuorumImporter extends Importer {
+    private static final String NEEDS_LEVEL =
+            "Its record needs feature level 5. Upgrade every node, then run kv:upgrade --commit.";
+
     private final RecordFormat versioning;
     private final Writes writes;
 
@@ -70,6 +73,9 @@ final class QuorumImporter extends Importer {
             refusalByTtl(keyspace.rules().maxTtl(), record).ifPresent(why -> {
                 throw new LimitExceededException("The key was not applied. " + why, Receipt.none(0));
             });
+            if (versioning.isRanked(record) && !node.ring().hasRanks()) {
+                throw new LimitExceededException("The key was not applied. " + NEEDS_LEVEL, Receipt.none(0));
+            }
             Token token = Token.of(key);
             PutCommand command = keyspace.rules().isBounded()
                     ? PutCommand.toAllOwners(token, key, leftMillis)
@@ -87,6 +93,9 @@ final class QuorumImporter extends Importer {
 
     @Override
     CompletionStage<Optional<String>> refusalOfJoin(StoredRecord record) {
+        if (versioning.isRanked(record.record()) && !caller.node().ring().hasRanks()) {
+            return CompletableFuture.completedStage(Optional.of(NEEDS_LEVEL));
+        }
         Optional<String> refusal =
                 limits().ofJoin(record).or(() -> refusalByTtl(caller.rules().maxTtl(), record.record()));
         return refusal.isPresent() ? CompletableFuture.completedStage(refusal) : conflictOf(record);

@@ -42,7 +42,6 @@ import io.annulus.replication.keys.CheckedKeys;
 import io.annulus.replication.operation.ArgumentChecks;
 import io.annulus.replication.operation.Caller;
 import io.annulus.replication.operation.InForce;
-import io.annulus.replication.update.Updates;
 import io.annulus.spi.health.MapObserver;
 import java.time.Instant;
 import java.util.List;
@@ -60,7 +59,7 @@ public final class StoreKeyspace implements Keyspace, MapObserver.Source {
     private final CheckedKeys keys;
     private final Caller caller;
     private final ArgumentChecks checks;
-    private final Updates updates;
+
     private final Clients clients;
     private final TypedKeys typed;
     private final Records records;
@@ -81,7 +80,7 @@ public final class StoreKeyspace implements Keyspace, MapObserver.Source {
         this.keys = keys;
         this.caller = keys.caller();
         this.checks = caller.checks();
-        this.updates = new Updates(keys, caller);
+
         this.clients = clients;
         this.typed = typed;
         this.records = records;
@@ -93,7 +92,7 @@ public final class StoreKeyspace implements Keyspace, MapObserver.Source {
         this.keys = handle.keys.with(expiry);
         this.caller = keys.caller();
         this.checks = handle.checks;
-        this.updates = handle.updates;
+
         this.clients = handle.clients;
         this.typed = handle.typed;
         this.records = handle.records;
@@ -192,7 +191,8 @@ public final class StoreKeyspace implements Keyspace, MapObserver.Source {
         checks.checkUpdate(key, write);
         caller.checkTtl(write);
         caller.countWrite(key);
-        return keys.protocol().update(caller, updates, key.clone(), merge, Objects.requireNonNull(read, "read"), write);
+        return keys.protocol()
+                .update(caller.updating(write), key.clone(), merge, Objects.requireNonNull(read, "read"), write);
     }
 
     @Override

@@ -52,7 +52,7 @@ public final class TypedKeys {
             throw new IllegalArgumentException(
                     "A " + type + " does not support " + change + ". Use the typed view for this CRDT.");
         }
-        if (!write.context().isNone() || write.ttlMillis() != 0) {
+        if (write.namesVersions() || write.ttlMillis() != 0) {
             throw new IllegalArgumentException("A change to a " + type + " reads the context itself and cannot expire."
                     + " Remove the context and TTL from the write options.");
         }

@@ -1,5 +1,6 @@
 package io.annulus.replication.keyspace;
 
+import io.annulus.api.Context;
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.ReadOptions;
 import io.annulus.api.ReadResult;
@@ -46,7 +47,8 @@ record TypedWrites(CheckedKeys store, String generation) implements DeltaStore {
 
     @Override
     public CompletionStage<WriteResult> putDelta(byte[] key, byte[] delta, WriteOptions options) {
-        return store.write(request(key, delta, options).with(WriteIntent.DELTA, new byte[0]));
+        return store.write(
+                request(key, delta, options.withContext(Context.NONE)).with(WriteIntent.DELTA, new byte[0]));
     }
 
     @Override

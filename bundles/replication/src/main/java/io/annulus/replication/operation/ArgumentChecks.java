@@ -1,6 +1,5 @@
 package io.annulus.replication.operation;
 
-import io.annulus.api.KeyspaceMode;
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.LimitExceededException;
 import io.annulus.api.ReadOptions;
@@ -65,9 +64,6 @@ public record ArgumentChecks(NodeContext node, Versioning versioning, Supplier<I
         }
         if (!options.isOverwriting()) {
             versioning.verifyContext(options.context().toBytes());
-        } else if (options.writeId().isPresent() && settings().mode() == KeyspaceMode.CAUSAL) {
-            throw new IllegalArgumentException(
-                    "An overwriting write cannot have a write id, because a retry would replace later writes. Pass the context of a read instead.");
         }
     }
 
@@ -89,18 +85,13 @@ public record ArgumentChecks(NodeContext node, Versioning versioning, Supplier<I
             throw new IllegalArgumentException("A delete cannot have a TTL, but the options specify "
                     + options.ttlMillis() + " ms. Remove the TTL.");
         }
-        if (settings().mode() == KeyspaceMode.CAUSAL && options.context().isNone()) {
-            throw new IllegalArgumentException("A delete without a context would remove nothing in causal keyspace '"
-                    + settings().name()
-                    + "'. Read the key and pass the context of the result, or use WriteOptions.overwriting().");
-        }
     }
 
     /** A context and a write id belong to one key. */
     public static void checkBatch(WriteOptions options) {
-        if (options.writeId().isPresent() || !options.context().isNone() && !options.isOverwriting()) {
+        if (options.writeId().isPresent() || options.namesVersions()) {
             throw new IllegalArgumentException(
-                    "A batch cannot have a write id or the context of a key. Use WriteOptions.defaults() or overwriting().");
+                    "A batch cannot have a write id or the context of a key. Use WriteOptions.defaults().");
         }
     }
 
@@ -138,12 +129,12 @@ public record ArgumentChecks(NodeContext node, Versioning versioning, Supplier<I
     }
 
     public void checkUpdate(byte[] key, WriteOptions write) {
-        if (!write.context().isNone()) {
+        if (write.namesVersions()) {
             throw new IllegalArgumentException(
                     "An update reads the context itself. Remove the context from the write options.");
         }
         if (write.writeId().isPresent()) {
-            throw new IllegalArgumentException("An update may write several times, so it cannot use write id "
+            throw new IllegalArgumentException("An update may be tried several times, so it cannot use write id "
                     + write.writeId().get() + ". Remove the write id from the options.");
         }
         checkKey(key);

@@ -74,11 +74,18 @@ public record Caller(
         return timeoutMillis == 0 ? settings().timeoutMillis() : timeoutMillis;
     }
 
-    /** The options without a request to overwrite where every write does. */
-    public WriteOptions effective(WriteOptions options) {
-        return settings().mode() != KeyspaceMode.CAUSAL && options.isOverwriting()
+    /** The options without a request to overwrite where every write does, or where a put adds to what a merge function combines. */
+    public WriteOptions effective(WriteOptions options, Optional<byte[]> value) {
+        boolean adds =
+                value.isPresent() && merging().isAsked() && options.context().equals(Context.DEFAULT);
+        return adds || settings().mode() != KeyspaceMode.CAUSAL && options.isOverwriting()
                 ? options.withContext(Context.NONE)
                 : options;
+    }
+
+    /** The consumer of an update, which keeps the key's expiry unless it asks for another. */
+    public Caller updating(WriteOptions options) {
+        return expiry.isEmpty() && options.ttlMillis() == 0 ? with(Expiry.keep()) : this;
     }
 
     /** @throws IllegalArgumentException if the options have a TTL that the view's expiry would override */
@@ -175,7 +182,11 @@ public record Caller(
 
     /** Runs an operation that spans many keys, nodes or steps, and therefore does not count in the keyspace's latencies. */
     public <T> StoreStage<T> run(Operation kind, long bytes, int timeoutMillis, Body<T> body) {
-        StoreStage<T> stage = newStage();
+        return run(kind, bytes, timeoutMillis, newStage(), body);
+    }
+
+    /** The same with a stage that the operation knows. */
+    public <T> StoreStage<T> run(Operation kind, long bytes, int timeoutMillis, StoreStage<T> stage, Body<T> body) {
         Asked asked = new Asked(settings().name(), kind, Optional.empty(), true);
         operations.submit(asked, access, bytes, orDefault(timeoutMillis), stage, body);
         return stage;

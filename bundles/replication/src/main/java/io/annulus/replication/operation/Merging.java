@@ -35,7 +35,12 @@ public record Merging(String name, MergeFunctions functions) {
             return unmerged(found, "is not registered on this node");
         }
         try {
-            return new Found(List.of(merged(found.siblings(), function.get())), found.context(), found.receipt());
+            return new Found(
+                    List.of(merged(found.siblings(), function.get())),
+                    found.context(),
+                    found.receipt(),
+                    "",
+                    found.passedOver());
         } catch (RuntimeException e) {
             return unmerged(found, "failed with " + e);
         }
@@ -66,6 +71,11 @@ public record Merging(String name, MergeFunctions functions) {
     }
 
     private Found unmerged(Found found, String why) {
-        return new Found(found.siblings(), found.context(), found.receipt(), "merge function '" + name + "' " + why);
+        return new Found(
+                found.siblings(),
+                found.context(),
+                found.receipt(),
+                "merge function '" + name + "' " + why,
+                found.passedOver());
     }
 }

@@ -94,7 +94,24 @@ public final class Operations {
         answeredLocally.increment();
     }
 
-    private OperationTimes timesOf(String keyspace) {
+    /** Counts a step of an operation. Event loop only. */
+    void succeeded(String keyspace, Operation kind, long tookNanos, int timeoutMillis) {
+        timesOf(keyspace).succeeded(kind, tookNanos);
+        admission.ended(node.now(), tookNanos, timeoutMillis * 1_000_000L);
+        readForIds();
+    }
+
+    /** Counts the refusal of an admitted operation that could not start in time. Event loop only. */
+    OverloadedException tooBusy(Access access, long queuedMillis, int timeoutMillis) {
+        access.countRefusal();
+        return new OverloadedException(
+                "The operation was queued for " + queuedMillis + " ms of its timeout of " + timeoutMillis
+                        + " ms, and the node is too busy to start it. It was not applied; retry later.",
+                Receipt.none(0),
+                admission.retryAfterMillis());
+    }
+
+    OperationTimes timesOf(String keyspace) {
         OperationTimes known = times.get(keyspace);
         return known == null ? times.computeIfAbsent(keyspace, name -> new OperationTimes()) : known;
     }
@@ -203,13 +220,7 @@ public final class Operations {
             if (state.isEmpty() || node.isClosed()) {
                 onFailure(Failures.notServed(node, asked.keyspace()));
             } else if (now - latestNanos() >= 0 || access.sheds(now - beginNanos)) {
-                access.countRefusal();
-                onFailure(new OverloadedException(
-                        "The operation was queued for " + (timeoutMillis - leftMillis) + " ms of its timeout of "
-                                + timeoutMillis
-                                + " ms, and the node is too busy to start it. It was not applied; retry later.",
-                        Receipt.none(0),
-                        admission.retryAfterMillis()));
+                onFailure(tooBusy(access, timeoutMillis - leftMillis, timeoutMillis));
             } else {
                 isStarted = true;
                 node.loop().background().noteBacklog(now, now - beginNanos);

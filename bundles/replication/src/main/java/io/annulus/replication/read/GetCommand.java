@@ -13,6 +13,7 @@ import io.annulus.replication.quorum.Participant;
 import io.annulus.replication.quorum.ReadQuorum;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 
 /**
  * A checked read.
@@ -24,9 +25,17 @@ import java.util.Objects;
  * @param floor what the client's session has seen: the answer shows no less
  * @param atomic whether a majority of the owners must hold what is returned
  * @param outline whether the values are left out; such a read repairs nothing
+ * @param hinted what stand-ins hold of the key, which the result includes
  */
 public record GetCommand(
-        Token token, byte[] key, ReadOptions options, int timeoutMillis, Floor floor, boolean atomic, boolean outline) {
+        Token token,
+        byte[] key,
+        ReadOptions options,
+        int timeoutMillis,
+        Floor floor,
+        boolean atomic,
+        boolean outline,
+        Optional<byte[]> hinted) {
 
     public GetCommand {
         Objects.requireNonNull(token, "token");
@@ -39,28 +48,48 @@ public record GetCommand(
 
     /** A read of a client that has seen nothing. */
     public GetCommand(Token token, byte[] key, ReadOptions options, int timeoutMillis) {
-        this(token, key, options, timeoutMillis, Floor.NONE, options.level() == ReadOptions.Level.ATOMIC, false);
+        this(
+                token,
+                key,
+                options,
+                timeoutMillis,
+                Floor.NONE,
+                options.level() == ReadOptions.Level.ATOMIC,
+                false,
+                Optional.empty());
     }
 
     /** The same read at another level. */
     public GetCommand at(ReadOptions other, long leftMillis) {
         return new GetCommand(
-                token, key, other, (int) leftMillis, floor, other.level() == ReadOptions.Level.ATOMIC, outline);
+                token, key, other, (int) leftMillis, floor, other.level() == ReadOptions.Level.ATOMIC, outline, hinted);
     }
 
     /** The same; the answer shows no less than that. */
     public GetCommand after(Floor seen) {
-        return seen == floor ? this : new GetCommand(token, key, options, timeoutMillis, seen, atomic, outline);
+        return seen == floor ? this : new GetCommand(token, key, options, timeoutMillis, seen, atomic, outline, hinted);
     }
 
     /** The same; what is returned is held by a majority of the owners, whatever its level. */
     public GetCommand atomically() {
-        return new GetCommand(token, key, options, timeoutMillis, floor, true, false);
+        return new GetCommand(token, key, options, timeoutMillis, floor, true, false, hinted);
     }
 
     /** The same without the values, unless its level needs them. */
     public GetCommand outlined() {
-        return new GetCommand(token, key, options, timeoutMillis, floor, atomic, true);
+        return new GetCommand(token, key, options, timeoutMillis, floor, atomic, true, hinted);
+    }
+
+    GetCommand including(Optional<byte[]> record, long leftMillis) {
+        return new GetCommand(token, key, options, (int) leftMillis, floor, atomic, outline, record);
+    }
+
+    /** Whether it is a default read of a majority, which finds the last write and never goes back. */
+    boolean seeksLatest(Placement placement) {
+        ReplicaSet read = placement.replicas().read();
+        return options.level() == ReadOptions.Level.KEYSPACE
+                && read.reads() >= read.majority()
+                && !placement.isNarrowed();
     }
 
     /** R in a placement; what is named is no more than there are copies, as {@link Placement#check} sees to. */

@@ -1,12 +1,7 @@
 package io.annulus.replication.read;
 
 import io.annulus.api.AnnulusException;
-import io.annulus.api.AnnulusException.Effect;
-import io.annulus.api.CorruptRangeException;
-import io.annulus.api.GuaranteeNotMetException;
 import io.annulus.api.Receipt;
-import io.annulus.api.ReplicaAnswer;
-import io.annulus.api.UnavailableException;
 import io.annulus.api.cluster.NodeId;
 import io.annulus.api.message.ReplicaStatus;
 import io.annulus.api.ring.RingMember;
@@ -14,22 +9,21 @@ import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.version.CorruptRecordException;
 import io.annulus.api.version.Versioning;
-import io.annulus.replication.context.Failures;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Placement;
 import io.annulus.replication.quorum.ReadQuorum;
 import io.annulus.replication.quorum.Verdict;
 import io.annulus.replication.replica.Answer;
 import io.annulus.support.loop.MachineState;
+import io.annulus.support.peer.Majority;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * One read under one ring. It asks the best replica for the record and R - 1 others for digests, and fetches and joins
- * the records if they differ. An atomic read returns once a majority of every write set holds the result. Any other
+ * the records if they differ. An atomic or default read returns once a majority of every write set holds the result. Any other
  * read repairs stale replicas after it has returned. Owned by the event loop.
  */
 final class ReadAttempt {
@@ -50,7 +44,7 @@ final class ReadAttempt {
     private enum State implements MachineState<State> {
         /** Waits for R answers and the records behind their digests. */
         READING,
-        /** An atomic read waits until a majority of the owners holds the result. */
+        /** An atomic or default read waits until a majority of the owners holds the result. */
         WRITING_BACK,
         /** The attempt has succeeded, failed or been replaced. */
         DONE;
@@ -88,7 +82,7 @@ final class ReadAttempt {
     /** One bit for each owner whose record is being fetched. */
     private long fetching;
 
-    /** Owners known to hold the result; only an atomic read tracks them. */
+    /** Owners known to hold the result; only a read that writes back tracks them. */
     private Set<NodeId> holders = Set.of();
 
     private Optional<byte[]> joined = Optional.empty();
@@ -124,7 +118,7 @@ final class ReadAttempt {
     void start(boolean digests) {
         startNanos = node.now();
         order = plan.order(owners, command.token());
-        if (command.atomic() && placement.replicas().write().size() > 1) {
+        if (placement.isMoving() && mustNotGoBack()) {
             order = plan.stayingFirst(placement, order);
         }
         quorum.askOnly(order);
@@ -313,8 +307,21 @@ final class ReadAttempt {
         return false;
     }
 
+    private boolean mustNotGoBack() {
+        return command.atomic() || command.seeksLatest(placement);
+    }
+
+    /** A default read does not fail only because the future owners of a moving key are down. */
+    private boolean writesBack() {
+        return command.atomic()
+                || command.seeksLatest(placement)
+                        && !command.outline()
+                        && (!placement.isMoving()
+                                || Majority.inEach(placement.replicas().write(), node::isReachable));
+    }
+
     private void conclude() {
-        if (command.atomic() && quorum.isInDoubt()) {
+        if (quorum.isInDoubt() && mustNotGoBack()) {
             fail();
             return;
         }
@@ -332,14 +339,10 @@ final class ReadAttempt {
             return;
         }
         long stale = joined.isPresent() && !command.outline() ? staleReplicas(joined.get()) : 0;
-        if (command.atomic()) {
-            if (joined.isPresent() && !isHeldByMajority(stale)) {
-                writeBack();
-                return;
-            }
-            quorum.writtenBack();
-        }
-        if (deliver()) {
+        boolean mayBeOnMinority = stale != 0 || placement.isMoving() && joined.isPresent();
+        if (mayBeOnMinority && writesBack() && !isHeldByMajority(stale)) {
+            writeBack();
+        } else if (deliver()) {
             for (long left = stale; left != 0; left &= left - 1) {
                 repairs.start(link.fresh(), owners.get(Long.numberOfTrailingZeros(left)), joined.orElseThrow());
             }
@@ -359,7 +362,7 @@ final class ReadAttempt {
     }
 
     private Optional<byte[]> join() {
-        Optional<byte[]> all = Optional.empty();
+        Optional<byte[]> all = command.hinted();
         for (Answer answer : answers) {
             if (answer != null && answer.record().isPresent()) {
                 all = all.isEmpty()
@@ -428,7 +431,6 @@ final class ReadAttempt {
         } else if (status == ReplicaStatus.DONE) {
             holders.add(owner.node());
             if (placement.isMajority(holders)) {
-                quorum.writtenBack();
                 deliver();
             }
         }
@@ -440,6 +442,9 @@ final class ReadAttempt {
             return false;
         }
         close();
+        if (command.atomic()) {
+            quorum.writtenBack();
+        }
         listener.onResult(new ReadOutcome(joined, quorum.receipt(placement.epoch())));
         return true;
     }
@@ -452,45 +457,15 @@ final class ReadAttempt {
 
     private AnnulusException failure(State failedIn) {
         Receipt receipt = quorum.receipt(placement.epoch());
-        if (command.atomic() && quorum.isInDoubt()) {
-            return new GuaranteeNotMetException(
-                    "The key is in a range in doubt, where acknowledged writes may be missing, so it cannot"
-                            + " be read atomically. Use a quorum read, or accept the possible loss with"
-                            + " kv:repair --accept-loss.",
-                    Effect.NOT_APPLIED,
-                    receipt);
+        if (quorum.isInDoubt() && mustNotGoBack()) {
+            return ReadErrors.inDoubt(receipt);
         }
         if (failedIn == State.WRITING_BACK) {
-            return new GuaranteeNotMetException(
-                    "An atomic read requires a majority of the owners to hold the value, but only " + holders
-                            + " confirmed it. Retry, or use a quorum read.",
-                    Effect.NOT_APPLIED,
-                    receipt);
+            return ReadErrors.notWrittenBack(receipt, holders);
         }
         if (lacking) {
-            String others = receipt.replicas().stream()
-                    .filter(answer -> !answer.isDone())
-                    .map(ReplicaAnswer::node)
-                    .collect(Collectors.joining(", "));
-            return new GuaranteeNotMetException(
-                    "The session has seen a newer version of the key than the owners that replied; "
-                            + (others.isEmpty() ? "a stand-in or another region" : others)
-                            + " may have it, unless the key was purged or truncated. Retry later, or start a new session.",
-                    Effect.NOT_APPLIED,
-                    receipt);
+            return ReadErrors.behindSession(receipt);
         }
-        if (corrupt) {
-            return new CorruptRangeException(
-                    "A replica has corrupt data that may include the key, and R = " + quorum.required() + " requires "
-                            + (quorum.required() - quorum.received())
-                            + " more replies. Lower R, or restore the replica.",
-                    receipt);
-        }
-        return new UnavailableException(
-                "The read requires R = " + quorum.required() + " but " + quorum.received() + " of " + placement.copies()
-                        + " owners answered: " + receipt.summary() + ". "
-                        + Failures.advice(receipt, node.membership())
-                        + "Alternatively, retry or lower R.",
-                receipt);
+        return corrupt ? ReadErrors.corrupt(receipt) : ReadErrors.tooFew(receipt, node.membership());
     }
 }

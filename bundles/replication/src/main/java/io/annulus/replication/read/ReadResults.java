@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /** Converts a record into the result for a consumer, without its expired values. */
 public final class ReadResults {
@@ -26,17 +27,19 @@ public final class ReadResults {
     /** @param nowMillis wall time against which TTLs are checked */
     public static ReadResult of(RecordView view, Receipt receipt, long nowMillis) {
         Context context = Context.of(view.context());
-        List<Sibling> live = siblings(view, nowMillis);
-        return live.isEmpty()
-                ? new ReadResult.Tombstone(context, receipt)
-                : new ReadResult.Found(live, context, receipt);
+        List<Sibling> current = siblings(view, nowMillis);
+        List<Sibling> passedOver =
+                current.size() == view.siblings().size() ? List.of() : live(view, nowMillis, Versioned::isPassedOver);
+        return current.isEmpty()
+                ? new ReadResult.Tombstone(context, receipt, passedOver)
+                : new ReadResult.Found(current, context, receipt, "", passedOver);
     }
 
     /** Adds the expiry to a result, which was made of these versions at that time. */
     public static TimedRead timed(ReadResult result, List<Versioned> versions, long nowMillis) {
         Map<Dot, Instant> expiries = new TreeMap<>();
         for (Versioned version : versions) {
-            if (version.expiryMillis() != 0 && isLive(version, nowMillis)) {
+            if (version.expiryMillis() != 0 && !version.isPassedOver() && isLive(version, nowMillis)) {
                 expiries.put(version.dot(), Instant.ofEpochMilli(version.expiryMillis()));
             }
         }
@@ -52,10 +55,13 @@ public final class ReadResults {
         return new TimedRead(result, Map.of(), Optional.empty());
     }
 
-    /** When the last live version expires, 0 for never; empty if none is live. */
+    /** When the last current version expires, 0 for never; empty if none is live. */
     public static OptionalLong expiryMillis(List<Versioned> versions, long nowMillis) {
         long lastMillis = 0;
         for (Versioned version : versions) {
+            if (version.isPassedOver()) {
+                continue;
+            }
             if (version.expiryMillis() == 0) {
                 return OptionalLong.of(0);
             }
@@ -66,22 +72,31 @@ public final class ReadResults {
 
     /** A copy for another consumer, because each consumer owns the arrays that it receives. */
     public static TimedRead copyOf(TimedRead read) {
-        if (read.result() instanceof ReadResult.Found found) {
-            List<Sibling> siblings = found.siblings().stream()
-                    .map(sibling -> new Sibling(sibling.value().clone(), sibling.dot(), sibling.writtenMillis()))
-                    .toList();
-            return new TimedRead(
-                    new ReadResult.Found(siblings, found.context(), found.receipt()),
-                    read.expiries(),
-                    read.remaining());
+        ReadResult result = read.result();
+        if (result instanceof ReadResult.Found found) {
+            result = new ReadResult.Found(
+                    copyOf(found.siblings()), found.context(), found.receipt(), "", copyOf(found.passedOver()));
+        } else if (result instanceof ReadResult.Tombstone tombstone) {
+            result = new ReadResult.Tombstone(tombstone.context(), tombstone.receipt(), copyOf(tombstone.passedOver()));
         }
-        return read;
+        return new TimedRead(result, read.expiries(), read.remaining());
     }
 
+    private static List<Sibling> copyOf(List<Sibling> siblings) {
+        return siblings.stream()
+                .map(sibling -> new Sibling(sibling.value().clone(), sibling.dot(), sibling.writtenMillis()))
+                .toList();
+    }
+
+    /** The live values that were not passed over. */
     static List<Sibling> siblings(RecordView view, long nowMillis) {
+        return live(view, nowMillis, version -> !version.isPassedOver());
+    }
+
+    private static List<Sibling> live(RecordView view, long nowMillis, Predicate<Versioned> isWanted) {
         List<Sibling> live = new ArrayList<>(view.siblings().size());
         for (Versioned version : view.siblings()) {
-            if (isLive(version, nowMillis)) {
+            if (isLive(version, nowMillis) && isWanted.test(version)) {
                 live.add(new Sibling(version.value(), version.dot(), HybridClock.millisOf(version.timestamp())));
             }
         }

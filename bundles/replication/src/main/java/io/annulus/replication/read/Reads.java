@@ -21,9 +21,13 @@ import io.annulus.replication.load.ExtraReads;
 import io.annulus.replication.load.HotKeys;
 import io.annulus.replication.load.LoadConfig;
 import io.annulus.replication.load.ReplicaTimes;
+import io.annulus.replication.replica.HintedRecords;
 import io.annulus.replication.replica.LocalReplica;
 import io.annulus.spi.version.RecordFormat;
+import io.annulus.spi.write.Hinted;
+import io.annulus.support.loop.Completions;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -39,6 +43,8 @@ public final class Reads {
     private final ReadPlan plan;
     private final Hedging hedging;
     private final ReadRepairs repairs;
+    private final HintedRecords hinted;
+    private final Absences absences;
     private final ReplicaTimes times = new ReplicaTimes();
     private final HotKeys hotKeys = new HotKeys();
     private final ColdMembers cold = new ColdMembers();
@@ -46,13 +52,15 @@ public final class Reads {
 
     public Reads(
             NodeContext node,
-            LocalReplica local,
+            HintedRecords hinted,
             RecordFormat versioning,
             Admission admission,
             Maintenance maintenance,
             LoadConfig config) {
         this.node = node;
-        this.local = local;
+        this.local = hinted.local();
+        this.hinted = hinted;
+        this.absences = new Absences(node);
         this.versioning = versioning;
         this.admission = admission;
         this.budget = new ExtraReads(config.hedgePercent());
@@ -64,7 +72,15 @@ public final class Reads {
 
     public void register(Routes routes) {
         routes.on(Verb.READ_REPLY, ReadReply.class, this::onReply);
+        routes.replies(Verb.HINTED_REPLY, Hinted.Reply.class, Hinted.Reply::requestId);
+        hinted.register(routes);
         routes.add(new Restarts(node, this::onAbsence).start());
+        routes.add(node.membership().listen(absences::onMember));
+    }
+
+    /** Call it every second. */
+    public void tick() {
+        absences.look();
     }
 
     private void onAbsence(MemberView view) {
@@ -85,6 +101,47 @@ public final class Reads {
 
     /** Reads a key whose placement the caller has already looked up. */
     public void get(
+            KeyspaceState keyspace, Placement placement, GetCommand command, Completion<ReadOutcome> completion) {
+        if (command.seeksLatest(placement)) {
+            getWithStandIns(keyspace, placement, command, completion);
+        } else {
+            coordinate(keyspace, placement, command, completion);
+        }
+    }
+
+    /** Reads a key, including the writes that only stand-ins or a minority of its owners hold after an outage. */
+    public void getWithStandIns(
+            KeyspaceState keyspace, Placement placement, GetCommand command, Completion<ReadOutcome> completion) {
+        List<RingMember> members = standInsToAsk(keyspace, placement);
+        if (members.isEmpty()) {
+            coordinate(keyspace, placement, command, completion);
+            return;
+        }
+        long startNanos = node.now();
+        Completion<Optional<byte[]>> collected = Completions.then(
+                completion,
+                record -> coordinate(
+                        keyspace,
+                        node.ring().placeAgain(keyspace, command.token()).orElse(placement),
+                        command.including(
+                                command.outline() ? record.map(versioning::outline) : record,
+                                Math.max(1, command.timeoutMillis() - node.millisSince(startNanos))),
+                        completion));
+        new StandInQuery(node, hinted, absences, collected).start(keyspace, command, members);
+    }
+
+    /** Whether a majority of a key's owners may lack an acknowledged write. */
+    public boolean mayBeHinted(KeyspaceState keyspace, Placement placement) {
+        return !standInsToAsk(keyspace, placement).isEmpty();
+    }
+
+    private List<RingMember> standInsToAsk(KeyspaceState keyspace, Placement placement) {
+        return node.ring().hasRanks() && !keyspace.hasAcceptors() && !placement.isNarrowed()
+                ? absences.toAsk(placement)
+                : List.of();
+    }
+
+    private void coordinate(
             KeyspaceState keyspace, Placement placement, GetCommand command, Completion<ReadOutcome> completion) {
         new GetCoordinator(node, admission, attempts, keyspace, command, completion).start(placement);
     }
@@ -141,6 +198,7 @@ public final class Reads {
         Set<NodeId> members = ring.members().stream().map(RingMember::node).collect(Collectors.toSet());
         times.retain(members);
         cold.onRing(members);
+        absences.onRing(members);
     }
 
     /** The number of reads and forwarded writes so far. */

@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 
 /**
- * Brings the result of an atomic read to owners. A full owner takes it into its disk reserve only if the others cannot form a majority,
+ * Brings the result of an atomic or default read to owners. A full owner takes it into its disk reserve only if the others cannot form a majority,
  * because values there leave less room for deletes. It ends when its link is closed. Owned by the event loop.
  */
 final class WriteBack {

@@ -21,6 +21,7 @@ import io.annulus.api.version.CorruptRecordException;
 import io.annulus.api.version.Dot;
 import io.annulus.replication.context.KeyspaceState;
 import io.annulus.replication.context.NodeContext;
+import io.annulus.replication.context.Placement;
 import io.annulus.replication.context.Routes;
 import io.annulus.replication.fence.BarredException;
 import io.annulus.replication.fence.Intake;
@@ -333,6 +334,15 @@ public final class LocalReplica {
             return ReplicaStatus.NOT_ADMITTED;
         }
         return isInDoubt(keyspace, token) ? ReplicaStatus.IN_DOUBT : ReplicaStatus.DONE;
+    }
+
+    /** Whether this node's record of a key would count toward a quorum read now. */
+    public boolean countsForReads(KeyspaceState keyspace, Token token, Placement placement) {
+        return placement.isReader(node.self())
+                && !fenced
+                && !isChecking()
+                && !isOutdated()
+                && status(keyspace, token, placement.epoch()) == ReplicaStatus.DONE;
     }
 
     /** Whether repair could not prove that this node has every acknowledged write of a token. Any thread. */

@@ -5,9 +5,12 @@ import io.annulus.api.ReadOptions;
 import io.annulus.api.admin.FeatureLevel;
 import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Completion;
+import io.annulus.api.runtime.HybridClock;
 import io.annulus.api.storage.Entry;
+import io.annulus.replication.client.Discards;
 import io.annulus.replication.context.KeyspaceState;
 import io.annulus.replication.context.NodeContext;
+import io.annulus.replication.context.Retention;
 import io.annulus.replication.read.GetCommand;
 import io.annulus.replication.read.Reads;
 import io.annulus.replication.tombstone.LiveKeys;
@@ -30,10 +33,15 @@ import java.util.function.Consumer;
  * </ol>
  *
  * <p>Neither step creates a version, so clients' contexts stay valid. A step that fails or is overwritten is repeated by a later round.
+ *
+ * <p>A deleted key that holds only values which were passed over loses those instead, so that a later round can purge it.
  */
-public record Retirer(NodeContext node, RecordFormat versioning, Reads reads, Writes writes) implements LiveKeys {
+public record Retirer(
+        NodeContext node, RecordFormat versioning, Reads reads, Writes writes, Retention retention, Discards discards)
+        implements LiveKeys {
 
     private static final int TIMEOUT_MILLIS = 2_000;
+    private static final int COUNTER_BITS = 16;
 
     /** The marks are written with the record that was read, which must not outlive the quiet time. */
     private static final long MOST_SPREAD_NANOS = 10_000_000_000L;
@@ -45,6 +53,9 @@ public record Retirer(NodeContext node, RecordFormat versioning, Reads reads, Wr
                 || node.ring().featureLevel() < FeatureLevel.SECOND
                 || versioning.isTombstone(record)) {
             return OptionalLong.empty();
+        }
+        if (isLongDeleted(record)) {
+            return OptionalLong.of(UNMARKED);
         }
         if (versioning.markedMillis(record) != 0) {
             long marked = tagOf(record);
@@ -82,7 +93,17 @@ public record Retirer(NodeContext node, RecordFormat versioning, Reads reads, Wr
                         outcome -> {
                             Optional<byte[]> record = outcome.record()
                                     .filter(found -> !versioning.isTombstone(found) && tagOf(found) == tag);
-                            if (record.isEmpty()) {
+                            if (outcome.record().filter(this::isLongDeleted).isPresent()) {
+                                removePassedOver(
+                                        keyspace,
+                                        key,
+                                        outcome.record().get(),
+                                        toAllOwners,
+                                        () -> receiver.accept(false));
+                            } else if (record.isEmpty()
+                                    || tag == UNMARKED
+                                            && isDeleted(
+                                                    record.get(), node.time().millis())) {
                                 receiver.accept(false);
                             } else if (tag == UNMARKED) {
                                 mark(record.get(), toAllOwners, toRegions, () -> receiver.accept(false));
@@ -91,6 +112,32 @@ public record Retirer(NodeContext node, RecordFormat versioning, Reads reads, Wr
                             }
                         },
                         cause -> receiver.accept(false)));
+    }
+
+    private boolean isLongDeleted(byte[] record) {
+        long oldMillis = node.time().millis() - retention.keepMillis();
+        return isDeleted(record, oldMillis)
+                && HybridClock.millisOf(versioning.head(record).timestamp()) <= oldMillis;
+    }
+
+    private boolean isDeleted(byte[] record, long nowMillis) {
+        if (!versioning.hasPassedOver(record)) {
+            return false;
+        }
+        RecordFormat.Head head = versioning.head(versioning.withoutExpired(record, nowMillis));
+        return head.current() == 0 && head.siblings() > 0;
+    }
+
+    /** The tombstone ages from now, because copies of those values may exist until now. */
+    private void removePassedOver(
+            KeyspaceState keyspace,
+            byte[] key,
+            byte[] record,
+            BiConsumer<byte[], Runnable> toAllOwners,
+            Runnable next) {
+        long nowMillis = node.time().millis();
+        toAllOwners.accept(versioning.withoutPassedOver(record, nowMillis << COUNTER_BITS), next);
+        discards.tellRemoved(keyspace.name(), key, versioning.view(record).siblings(), nowMillis);
     }
 
     /** From feature level 3 a horizon replaces the wait for hints, so marks that may be older than a replaced version are made again. */

@@ -1,86 +1,119 @@
 package io.annulus.replication.update;
 
 import io.annulus.api.AnnulusException;
-import io.annulus.api.AnnulusException.Effect;
-import io.annulus.api.Keyspace;
 import io.annulus.api.Merge;
-import io.annulus.api.OutcomeUnknownException;
 import io.annulus.api.WriteResult;
-import io.annulus.replication.client.StoreStage;
+import io.annulus.api.runtime.Completion;
+import io.annulus.replication.context.KeyspaceState;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
 
-/** One call of {@link Keyspace#update}. It belongs to one queue or round at a time, which hands it to one thread. */
-final class PendingUpdate {
+/** One call of {@link io.annulus.api.Keyspace#update}. Owned by the event loop, except for {@link #apply}. */
+public final class PendingUpdate extends KeyOrder.Call {
 
-    /** The number of tries after which siblings are left. A try whose write was crowded out does not count. */
-    static final int MAX_TRIES = 4;
+    /** An update that keeps meeting other writes is tried this often, and beyond that until its timeout has passed. */
+    private static final int LEAST_TRIES = 4;
 
+    /** A round takes no further updates. */
+    private static final int MOST_COMBINED = 1_024;
+
+    private final UpdateStore store;
+    private final KeyspaceState keyspace;
+    private final UpdateRequest request;
     private final Merge merge;
-    private final StoreStage<WriteResult> stage;
-    private final long lastRetryNanos;
-    private int tries;
-    private boolean isWritten;
+    private final Future<?> stage;
+    private final Completion<WriteResult> completion;
+    private final List<PendingUpdate> absorbed = new ArrayList<>(0);
+    private final long calledNanos;
+    private long waitsSinceNanos;
+    private int refusals;
+    private boolean isAlone;
 
-    /** @param lastRetryNanos until when a write that was crowded out is repeated */
-    PendingUpdate(Merge merge, StoreStage<WriteResult> stage, long lastRetryNanos) {
-        this.lastRetryNanos = lastRetryNanos;
+    /** @param stage once it is done, the function is not called any more */
+    public PendingUpdate(
+            UpdateStore store,
+            KeyspaceState keyspace,
+            UpdateRequest request,
+            Merge merge,
+            Future<?> stage,
+            Completion<WriteResult> completion) {
+        this.store = store;
+        this.keyspace = keyspace;
+        this.request = request;
         this.merge = merge;
         this.stage = stage;
+        this.completion = completion;
+        this.calledNanos = request.caller().node().now();
+        this.waitsSinceNanos = calledNanos;
     }
 
-    /** Calls the consumer's function, which may block or throw. */
+    @Override
+    protected boolean isShared() {
+        return false;
+    }
+
+    @Override
+    protected boolean absorb(KeyOrder.Call next) {
+        return next instanceof PendingUpdate other
+                && !isAlone
+                && !other.isAlone
+                && absorbed.size() < MOST_COMBINED - 1
+                && keyspace == other.keyspace
+                && request.combinesWith(other.request)
+                && absorbed.add(other);
+    }
+
+    @Override
+    protected void start(KeyOrder.Hold hold) {
+        List<PendingUpdate> members = new ArrayList<>(1 + absorbed.size());
+        members.add(this);
+        members.addAll(absorbed);
+        absorbed.clear();
+        new UpdateRound(store, keyspace, request, hold, members).read();
+    }
+
+    @Override
+    protected void refuse(AnnulusException cause) {
+        completion.onFailure(cause);
+    }
+
+    @Override
+    protected long leftMillis() {
+        return request.timeoutMillis() - request.caller().node().millisSince(waitsSinceNanos);
+    }
+
+    /** It goes back into the order. The time that other functions have taken is not held against it. */
+    void waitAgain() {
+        waitsSinceNanos = request.caller().node().now();
+    }
+
+    /** It shares no further write. */
+    void separate() {
+        isAlone = true;
+    }
+
+    /** Counts a refusal by the key's owner, and returns whether it is tried again. */
+    boolean repeatsAfterRefusal() {
+        return ++refusals < LEAST_TRIES || request.caller().node().millisSince(calledNanos) < request.timeoutMillis();
+    }
+
+    Completion<WriteResult> completion() {
+        return completion;
+    }
+
+    /** Calls the consumer's function, which may block or throw, on a callback thread. */
     Optional<byte[]> apply(List<byte[]> values) {
-        tries++;
-        return Objects.requireNonNull(merge.apply(values), "The update function returned null.");
-    }
-
-    /** A combined try can be discarded. Under contention the last one is combined anyway, and if it is discarded one more runs alone. */
-    boolean mayCombine() {
-        return tries < (isWritten ? MAX_TRIES : MAX_TRIES - 1);
-    }
-
-    boolean isRepeated() {
-        return isWritten;
-    }
-
-    /** Records that the sibling limit has refused its write, and returns whether there is time for another. */
-    boolean repeatsAfterRefusal(long nowNanos) {
-        tries--;
-        return nowNanos - lastRetryNanos < 0;
-    }
-
-    /** Records an acknowledged write, and returns whether the update must be repeated to merge siblings. */
-    boolean repeatsAfter(WriteResult result) {
-        isWritten = true;
-        return result.siblings() > 1 && tries < MAX_TRIES;
-    }
-
-    /** @param executor runs the consumer's callbacks */
-    void succeed(WriteResult result, Executor executor) {
-        finish(() -> stage.complete(result), executor);
-    }
-
-    /** An update that was written once may be visible, whatever happened to its last try. */
-    void fail(Throwable failure, Executor executor) {
-        Throwable cause =
-                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
-        Throwable reported =
-                isWritten && cause instanceof AnnulusException known && known.effect() == Effect.NOT_APPLIED
-                        ? new OutcomeUnknownException(
-                                "The update was written, but merging it with concurrent siblings failed."
-                                        + " Read the key, or repeat the update. The merge attempt failed with: "
-                                        + known.getMessage(),
-                                known.receipt())
-                        : cause;
-        finish(() -> stage.completeExceptionally(reported), executor);
-    }
-
-    private void finish(Runnable completion, Executor executor) {
-        stage.whileStarved(completion);
-        executor.execute(completion);
+        if (stage.isDone() || request.caller().access().isClosed()) {
+            throw request.caller().access().gone();
+        }
+        Optional<byte[]> result = Objects.requireNonNull(merge.apply(values), "The update function returned null.");
+        result.ifPresent(value -> {
+            request.caller().checks().checkSize(value, request.write());
+            request.caller().access().checkSize((long) request.key().length + value.length);
+        });
+        return result;
     }
 }

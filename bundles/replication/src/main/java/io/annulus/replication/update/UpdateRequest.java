@@ -1,36 +1,37 @@
 package io.annulus.replication.update;
 
-import io.annulus.api.Expiry;
 import io.annulus.api.ReadOptions;
 import io.annulus.api.WriteOptions;
-import java.util.Arrays;
+import io.annulus.replication.context.Lifetime;
+import io.annulus.replication.operation.Caller;
 import java.util.Optional;
 
 /**
- * The key and options of an update. Only updates with equal requests are combined.
+ * The key and options of an update.
  *
  * @param key the key, which nobody modifies
- * @param read options of the read
- * @param write options of the write, without a context
- * @param expiry that of the caller's view, if any
+ * @param write without a context
  */
-record UpdateRequest(byte[] key, ReadOptions read, WriteOptions write, Optional<Expiry> expiry) {
+public record UpdateRequest(Caller caller, byte[] key, ReadOptions read, WriteOptions write, Lifetime lifetime) {
 
-    boolean keepsExpiry() {
-        return expiry.filter(Expiry.keep()::equals).isPresent();
+    /** Whether two updates of the key can share a read and a write. A session or an atomic read must see only stored values. */
+    boolean combinesWith(UpdateRequest other) {
+        for (Optional<ReadOptions> each = Optional.of(read);
+                each.isPresent();
+                each = each.get().fallback()) {
+            if (each.get().level() == ReadOptions.Level.ATOMIC) {
+                return false;
+            }
+        }
+        return caller.access() == other.caller.access()
+                && read.session().isEmpty()
+                && write.session().isEmpty()
+                && read.equals(other.read)
+                && write.equals(other.write)
+                && lifetime.equals(other.lifetime);
     }
 
-    @Override
-    public boolean equals(Object other) {
-        return other instanceof UpdateRequest that
-                && Arrays.equals(key, that.key)
-                && read.equals(that.read)
-                && write.equals(that.write)
-                && expiry.equals(that.expiry);
-    }
-
-    @Override
-    public int hashCode() {
-        return Arrays.hashCode(key);
+    int timeoutMillis() {
+        return caller.orDefault(write.timeoutMillis());
     }
 }

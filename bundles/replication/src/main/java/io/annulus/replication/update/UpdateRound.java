@@ -1,298 +1,205 @@
 package io.annulus.replication.update;
 
 import io.annulus.api.AnnulusException;
-import io.annulus.api.AnnulusException.Effect;
-import io.annulus.api.Context;
 import io.annulus.api.Expiry;
-import io.annulus.api.ReadResult;
-import io.annulus.api.WriteOptions;
+import io.annulus.api.OverloadedException;
+import io.annulus.api.Receipt;
+import io.annulus.api.StoreClosedException;
 import io.annulus.api.WriteResult;
-import io.annulus.replication.context.Contention;
-import io.annulus.support.loop.MachineState;
-import java.util.ArrayDeque;
+import io.annulus.api.runtime.Completion;
+import io.annulus.replication.context.KeyspaceState;
+import io.annulus.replication.context.Lifetime;
+import io.annulus.replication.context.NodeContext;
+import io.annulus.replication.context.Underway;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
+import java.util.stream.Stream;
 
 /**
- * One read and one write for one or more updates of a key. A callback thread applies the functions in order, each to
- * the result of the previous one, and writes the last result.
- *
- * <p>One thread runs a round at a time, but any thread may {@link #split} it. The round's monitor guards the state and
- * the lists, and is never held while a consumer's code runs.
+ * One read and one write for one or more updates of a key, which are repeated if another write came first. The round holds the key in the
+ * {@link KeyOrder}, unless a function blocks. Owned by the event loop.
  */
-final class UpdateRound {
+final class UpdateRound extends Underway {
 
-    private enum State implements MachineState<State> {
-        /** No function has been called. */
-        READING,
-        /** A callback thread applies the functions. */
-        APPLYING,
-        /** The updates in {@link #applied} are fixed and share the outcome of the write. */
-        WRITING;
+    /** A function that two checks in a row find running has blocked. */
+    private static final int CHECK_MILLIS = 50;
 
-        @Override
-        public boolean mayBecome(State next) {
-            return this != WRITING && next != READING;
-        }
-    }
+    /** A turn lasts this long, plus a multiple of what the last read and its functions took. */
+    private static final int LEAST_TURN_MILLIS = 50;
 
-    private final UpdateStore keyspace;
-    private final Updates updates;
+    private static final int TURN_FACTOR = 3;
+
+    private final UpdateStore store;
+    private final KeyspaceState keyspace;
     private final UpdateRequest request;
-    private final boolean isShared;
-    private final long beginNanos;
-    private final Deque<PendingUpdate> unapplied;
+    private final NodeContext node;
+    private final KeyOrder.Hold hold;
+    private List<PendingUpdate> members;
+    private Optional<byte[]> unseen = Optional.empty();
+    private long readNanos;
+    private UpdateStore.Basis basis;
+    private FunctionChain chain;
+    private Optional<PendingUpdate> lastSeenRunning = Optional.empty();
 
-    /** The updates whose results the write contains, in order. */
-    private final List<PendingUpdate> applied = new ArrayList<>();
-
-    /** Updates whose try was discarded. */
-    private final List<PendingUpdate> discarded = new ArrayList<>();
-
-    private State state = State.READING;
-    private Context readContext;
-
-    /** The expiry of the value to write; empty if its TTL applies. */
-    private Optional<Expiry> expiry;
-
-    /** Set by the thread that starts the round, read by the thread that completes the read. */
-    private volatile boolean isStarted;
-
-    UpdateRound(UpdateStore keyspace, Updates updates, UpdateRequest request, List<PendingUpdate> members) {
+    UpdateRound(
+            UpdateStore store,
+            KeyspaceState keyspace,
+            UpdateRequest request,
+            KeyOrder.Hold hold,
+            List<PendingUpdate> members) {
+        this.store = store;
         this.keyspace = keyspace;
-        this.updates = updates;
         this.request = request;
-        this.expiry = request.expiry();
-        this.beginNanos = updates.now();
-        this.isShared = members.size() > 1;
-        this.unapplied = new ArrayDeque<>(members);
+        this.node = request.caller().node();
+        this.hold = hold;
+        this.members = members;
     }
 
-    UpdateRequest request() {
-        return request;
+    /** All members were called before, so the read sees every write that their own reads would have seen. */
+    void read() {
+        readNanos = node.now();
+        store.read(keyspace, request, unseen, Completion.of(this::onRead, cause -> fail(members, List.of(), cause)));
     }
 
-    synchronized boolean isApplying() {
-        return state == State.APPLYING;
+    /** The node closes while the functions run. */
+    @Override
+    public void abandon() {
+        giveUp(new StoreClosedException(
+                "The node is stopping. The update was not applied; use another node.", Receipt.none(0)));
     }
 
-    long elapsedNanos() {
-        return updates.now() - beginNanos;
+    private void onRead(UpdateStore.Basis found) {
+        basis = found;
+        chain = new FunctionChain(request.caller(), found.read().result(), members, this::onApplied);
+        lastSeenRunning = Optional.empty();
+        node.begin(this, CHECK_MILLIS, this::check);
+        request.caller().access().callbacks().execute(chain);
     }
 
-    /** Sends the read. All members were called before, so it sees every write that their own reads would have seen. */
-    void start() {
-        CompletionStage<ReadResult> read;
-        try {
-            read = request.keepsExpiry() ? readWithExpiry() : keyspace.get(request.key(), request.read());
-        } catch (RuntimeException e) {
-            // For example, the ring has lowered N below the requested R after the update was validated.
-            onReadFailed(e);
+    /** Other writes of the key do not wait for a function that blocks, because it may wait for them. */
+    private void check() {
+        Optional<PendingUpdate> running = chain.running();
+        boolean isStarved =
+                running.isEmpty() && request.caller().access().callbacks().isStarved();
+        if (isStarved && node.millisSince(readNanos) > request.timeoutMillis()) {
+            giveUp(new OverloadedException(
+                    "No callback thread was free to run the update's function within " + request.timeoutMillis()
+                            + " ms. The update was not applied. Unblock the callbacks, and retry.",
+                    Receipt.none(0)));
             return;
         }
-        read.whenComplete((seen, failure) -> {
-            if (failure != null) {
-                onReadFailed(failure);
-            } else if (isStarted) {
-                onRead(seen);
-            } else {
-                // This may be the caller's thread, on which no function runs.
-                updates.execute(() -> onRead(seen));
-            }
-        });
-        isStarted = true;
-    }
-
-    private CompletionStage<ReadResult> readWithExpiry() {
-        return keyspace.getTimed(request.key(), request.read()).thenApply(timed -> {
-            expiry = Optional.of(timed.expiry().map(Expiry::at).orElse(Expiry.never()));
-            return timed.result();
-        });
-    }
-
-    /**
-     * Removes and returns the updates that a blocked function could delay. The round keeps the update whose function is
-     * running or will run first, and the updates that are being written.
-     */
-    synchronized List<PendingUpdate> split() {
-        PendingUpdate first = state == State.READING ? unapplied.poll() : null;
-        List<PendingUpdate> removed = new ArrayList<>();
-        if (state == State.APPLYING) {
-            removed.addAll(applied);
-            applied.clear();
+        node.begin(this, CHECK_MILLIS, this::check);
+        if (isStarved) {
+            hold.release(List.of());
+        } else if (running.isPresent() && running.equals(lastSeenRunning)) {
+            List<PendingUpdate> others = chain.cut();
+            members =
+                    members.stream().filter(update -> !others.contains(update)).toList();
+            release(others);
         }
-        removed.addAll(takeUnfinished());
-        if (first != null) {
-            unapplied.add(first);
-        }
-        return removed;
+        lastSeenRunning = running;
     }
 
-    private synchronized List<PendingUpdate> takeUnfinished() {
-        List<PendingUpdate> unfinished = new ArrayList<>(discarded);
-        unfinished.addAll(unapplied);
-        discarded.clear();
-        unapplied.clear();
-        return unfinished;
-    }
-
-    private void onReadFailed(Throwable cause) {
-        List<PendingUpdate> failed = takeUnfinished();
-        updates.ended(this, List.of());
-        failed.forEach(update -> update.fail(cause, executorOf(update, failed)));
-    }
-
-    private void onRead(ReadResult seen) {
-        readContext = seen.context();
-        List<byte[]> values = seen.values();
-        for (Turn turn = nextTurn(); turn != null; turn = nextTurn()) {
-            if (values.isEmpty() && request.keepsExpiry()) {
-                // The key has no value, or an earlier update of this round has deleted it.
-                expiry = Optional.empty();
-            }
-            values = apply(turn, values);
-        }
-        if (applied.isEmpty()) {
-            updates.ended(this, takeUnfinished());
-        } else {
-            write(values);
+    private void giveUp(AnnulusException cause) {
+        if (node.ended(this)) {
+            chain.cut();
+            fail(members, List.of(), cause);
         }
     }
 
-    /** An update and the number of results that its input is built on. At 0, the input is the stored values. */
-    private record Turn(PendingUpdate update, int predecessors) {}
-
-    /**
-     * Returns null once the write is due. The first write of a key contains only one update, because the others would
-     * have no context to return.
-     */
-    private synchronized Turn nextTurn() {
-        boolean isDue = unapplied.isEmpty() || readContext.isNone() && !applied.isEmpty();
-        state = state.to(isDue ? State.WRITING : State.APPLYING);
-        return isDue ? null : new Turn(unapplied.poll(), applied.size());
-    }
-
-    /** Returns the input of the next function. A function's failure is final only if its input was stored. */
-    private List<byte[]> apply(Turn turn, List<byte[]> values) {
-        List<byte[]> result;
-        try {
-            result = copyIfShared(
-                    turn.update().apply(copyIfShared(values)).map(List::of).orElse(List.of()));
-            result.forEach(value -> updates.checks().checkSize(value, request.write()));
-        } catch (Throwable e) {
-            // As in CompletableFuture, anything that a consumer's function throws belongs to its stage.
-            if (turn.predecessors() == 0) {
-                turn.update().fail(e, updates);
-            } else {
-                discard(turn);
-            }
-            return values;
-        }
-        accept(turn);
-        return result;
-    }
-
-    /** A split during the function's call has removed its predecessors, so the result must not be written. */
-    private synchronized void accept(Turn turn) {
-        (applied.size() == turn.predecessors() ? applied : discarded).add(turn.update());
-    }
-
-    private synchronized void discard(Turn turn) {
-        discarded.add(turn.update());
-    }
-
-    /** A function may modify the arrays that it receives, and reuse the one that another function returned. */
-    private List<byte[]> copyIfShared(List<byte[]> values) {
-        return isShared ? values.stream().map(byte[]::clone).toList() : values;
-    }
-
-    private void write(List<byte[]> values) {
-        WriteOptions replacing = request.write().withContext(readContext);
-        CompletionStage<WriteResult> write;
-        try {
-            write = values.isEmpty()
-                    ? keyspace.deleteSeen(request.key(), replacing.withTtlMillis(0))
-                    : put(values.get(0), replacing);
-        } catch (RuntimeException e) {
-            // For example, the ring has lowered N below the requested W after the update was validated.
-            onWriteFailed(e);
+    private void onApplied(FunctionChain.Result result) {
+        if (!node.ended(this)) {
             return;
         }
-        write.whenComplete((result, failure) -> {
-            if (failure == null) {
-                onWritten(result);
-            } else if (Contention.isRefusal(failure)) {
-                onCrowdedOut(failure);
-            } else {
-                onWriteFailed(failure);
-            }
-        });
-    }
-
-    private CompletionStage<WriteResult> put(byte[] value, WriteOptions options) {
-        return expiry.isPresent()
-                ? keyspace.with(expiry.get()).put(request.key(), value, options.withTtlMillis(0))
-                : keyspace.put(request.key(), value, options);
-    }
-
-    /**
-     * Only the last update gets the context of the write, because a put with it replaces results that the earlier callers
-     * have not seen. They get the context of the read.
-     */
-    private void onWritten(WriteResult result) {
-        List<PendingUpdate> unfinished = new ArrayList<>();
-        List<PendingUpdate> finished = new ArrayList<>();
-        for (PendingUpdate update : applied) {
-            (update.repeatsAfter(result) ? unfinished : finished).add(update);
+        if (result.applied().isEmpty()) {
+            release(result.rest());
+            return;
         }
-        unfinished.addAll(takeUnfinished());
-        if (result.siblings() > 1) {
-            updates.collided(this, unfinished, result.siblings() - 1);
-        } else {
-            updates.ended(this, unfinished);
+        long turnMillis = LEAST_TURN_MILLIS + TURN_FACTOR * node.millisSince(readNanos);
+        UpdateStore.Successor next = new UpdateStore.Successor(
+                result.value(), lifetimeOf(result), unseen.isPresent(), (int) Math.min(Integer.MAX_VALUE, turnMillis));
+        store.write(
+                keyspace,
+                request,
+                basis,
+                next,
+                Completion.of(written -> onWritten(result, written), cause -> onWriteFailed(result, cause)));
+    }
+
+    /** The expiry that is kept is that of the read, because the value may have expired while the functions ran. */
+    private Lifetime lifetimeOf(FunctionChain.Result result) {
+        if (result.value().isEmpty()) {
+            return Lifetime.UNLIMITED;
         }
-        finished.forEach(update -> update.succeed(resultOf(update, result), executorOf(update, finished)));
+        if (!request.lifetime().keeps()) {
+            return request.lifetime();
+        }
+        return result.wasAbsent()
+                ? new Lifetime(request.lifetime().ttlMillis(), Optional.empty())
+                : new Lifetime(
+                        0, Optional.of(basis.read().expiry().map(Expiry::at).orElse(Expiry.never())));
     }
 
-    private WriteResult resultOf(PendingUpdate update, WriteResult result) {
-        return isLast(update, applied)
-                ? result
-                : new WriteResult(result.dot(), result.siblings(), readContext, result.discarded(), result.receipt());
-    }
-
-    /** The next read sees the siblings that have filled the key, so its write replaces them. */
-    private void onCrowdedOut(Throwable refusal) {
-        List<PendingUpdate> unfinished = new ArrayList<>();
-        List<PendingUpdate> late = new ArrayList<>();
-        long now = updates.now();
-        applied.forEach(update -> (update.repeatsAfterRefusal(now) ? unfinished : late).add(update));
-        unfinished.addAll(takeUnfinished());
-        updates.collided(this, unfinished, updates.maxSiblings());
-        late.forEach(update -> update.fail(refusal, executorOf(update, late)));
+    /** Only the last update gets the context of the write, because a put with it replaces results that the earlier callers have not seen. */
+    private void onWritten(FunctionChain.Result result, WriteResult written) {
+        WriteResult earlier = new WriteResult(
+                written.dot(),
+                written.siblings(),
+                basis.read().result().context(),
+                written.discarded(),
+                written.receipt());
+        List<PendingUpdate> applied = result.applied();
+        for (int i = 0; i < applied.size(); i++) {
+            applied.get(i).completion().onResult(i == applied.size() - 1 ? written : earlier);
+        }
+        release(result.rest());
     }
 
     /** The value of one update can cause a refusal, so after a refused combined write each update tries its own. */
-    private void onWriteFailed(Throwable cause) {
-        updates.ended(this, takeUnfinished());
-        if (applied.size() > 1 && cause instanceof AnnulusException known && known.effect() == Effect.NOT_APPLIED) {
-            updates.runSeparately(request, applied);
-            return;
-        }
-        for (PendingUpdate update : applied) {
-            update.fail(cause, executorOf(update, applied));
+    private void onWriteFailed(FunctionChain.Result result, Throwable cause) {
+        if (cause instanceof StaleUpdateException stale) {
+            unseen = Optional.of(stale.outline());
+            repeat(result);
+        } else if (result.applied().size() > 1
+                && cause instanceof AnnulusException known
+                && known.effect() == AnnulusException.Effect.NOT_APPLIED) {
+            result.applied().forEach(PendingUpdate::separate);
+            release(Stream.concat(result.applied().stream(), result.rest().stream())
+                    .toList());
+        } else {
+            fail(result.applied(), result.rest(), cause);
         }
     }
 
-    /** Only the last caller's callbacks run on this thread, when no other caller depends on it any more. */
-    private Executor executorOf(PendingUpdate update, List<PendingUpdate> all) {
-        return isLast(update, all) ? Runnable::run : updates;
+    private void repeat(FunctionChain.Result result) {
+        members = new ArrayList<>();
+        for (PendingUpdate update : result.applied()) {
+            if (update.repeatsAfterRefusal()) {
+                members.add(update);
+            } else {
+                update.refuse(new OverloadedException(
+                        "Other writes of the key came first for " + request.timeoutMillis()
+                                + " ms. The update was not applied."
+                                + " Retry, shorten its function, or increase the timeout.",
+                        Receipt.none(0)));
+            }
+        }
+        members.addAll(result.rest());
+        if (members.isEmpty() || node.isClosed()) {
+            release(members);
+        } else {
+            read();
+        }
     }
 
-    private static boolean isLast(PendingUpdate update, List<PendingUpdate> all) {
-        return update == all.get(all.size() - 1);
+    private void fail(List<PendingUpdate> failed, List<PendingUpdate> rest, Throwable cause) {
+        failed.forEach(update -> update.completion().onFailure(cause));
+        release(rest);
+    }
+
+    private void release(List<PendingUpdate> again) {
+        again.forEach(PendingUpdate::waitAgain);
+        hold.release(again);
     }
 }

@@ -1,24 +1,35 @@
 package io.annulus.replication.update;
 
-import io.annulus.api.Expiry;
-import io.annulus.api.ReadOptions;
-import io.annulus.api.ReadResult;
 import io.annulus.api.TimedRead;
-import io.annulus.api.WriteOptions;
 import io.annulus.api.WriteResult;
-import java.util.concurrent.CompletionStage;
+import io.annulus.api.runtime.Completion;
+import io.annulus.replication.context.KeyspaceState;
+import io.annulus.replication.context.Lifetime;
+import java.util.Optional;
 
-/** The reads and writes of which updates consist. Any thread. */
+/** The reads and writes of which updates consist. They take no place in the {@link KeyOrder}. Event loop only. */
 public interface UpdateStore {
-    CompletionStage<ReadResult> get(byte[] key, ReadOptions options);
 
-    CompletionStage<TimedRead> getTimed(byte[] key, ReadOptions options);
+    /** What an update has read: the result, and the record that it was made of. */
+    record Basis(TimedRead read, Optional<byte[]> record) {}
 
-    /** The same store with puts that set an expiry. */
-    UpdateStore with(Expiry expiry);
+    /**
+     * What an update writes.
+     *
+     * @param value empty to delete the key
+     * @param hasTurn whether the owner has refused an earlier attempt
+     * @param turnMillis how long a further attempt would need for its read and its functions
+     */
+    record Successor(Optional<byte[]> value, Lifetime lifetime, boolean hasTurn, int turnMillis) {}
 
-    CompletionStage<WriteResult> put(byte[] key, byte[] value, WriteOptions options);
+    /** @param unseen the outline of a {@link StaleUpdateException}, which the result must cover */
+    void read(KeyspaceState keyspace, UpdateRequest request, Optional<byte[]> unseen, Completion<Basis> completion);
 
-    /** A delete that accepts the empty context of an absent key. */
-    CompletionStage<WriteResult> deleteSeen(byte[] key, WriteOptions options);
+    /** Fails with a {@link StaleUpdateException} if another write came first. */
+    void write(
+            KeyspaceState keyspace,
+            UpdateRequest request,
+            Basis basis,
+            Successor next,
+            Completion<WriteResult> completion);
 }

@@ -1,2 +1,2 @@
-/** Read-merge-write on quorums, which combines concurrent updates of a key. */
+/** The order in which a node applies the writes of a key, and the updates that take their place in it. All but the functions run on the event loop. */
 package io.annulus.replication.update;

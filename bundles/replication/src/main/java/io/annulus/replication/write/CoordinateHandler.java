@@ -21,6 +21,7 @@ import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Placement;
 import io.annulus.replication.load.Admission;
 import io.annulus.replication.replica.LocalReplica;
+import io.annulus.replication.update.StaleUpdateException;
 import io.annulus.support.loop.Completions;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -114,22 +115,24 @@ final class CoordinateHandler {
             Completion<PutOutcome> completion) {
         try {
             Change change = request.change();
+            ForwardedContext context = ForwardedContext.of(change);
             Token token = Token.of(request.key());
             Optional<Placement> placement = node.ring().placeAgain(keyspace, token);
             if (placement.isEmpty()
                     || !placement.get().isReader(node.self())
-                    || local.isFenced()
+                    || (context.replacement().intent().isUpdate()
+                            ? request.ringEpoch() != placement.get().epoch()
+                            : local.isFenced())
                     || !node.clock().isTrusted() && keyspace.needsTrustedClock()) {
                 notOwner.run();
                 return;
             }
 
-            WriteIntent intent = WriteIntent.of(change.context(), change.value());
+            node.clock().observe(context.timestamp());
             PutCommand command = new PutCommand(
                     token,
                     request.key(),
-                    intent,
-                    intent.seenIn(change.context()),
+                    context.replacement(),
                     change.value(),
                     request.demand(),
                     leftMillis,
@@ -181,6 +184,10 @@ final class CoordinateHandler {
     }
 
     private void replyFailed(Sender from, CoordinateRequest request, Throwable cause) {
+        if (cause instanceof StaleUpdateException stale) {
+            refuse(from, request, WriteOutcome.BEHIND, stale.outline(), stale.getMessage());
+            return;
+        }
         AnnulusException failure =
                 Failures.notApplied(cause, Acks.nobodyAsked(request.demand().acks()));
         Optional<WriteId> id =
@@ -217,6 +224,11 @@ final class CoordinateHandler {
     }
 
     private void refuse(Sender to, CoordinateRequest request, WriteOutcome outcome, String explanation) {
+        refuse(to, request, outcome, new byte[0], explanation);
+    }
+
+    private void refuse(
+            Sender to, CoordinateRequest request, WriteOutcome outcome, byte[] outline, String explanation) {
         CoordinateReply refusal = new CoordinateReply(
                 request.requestId(),
                 outcome,
@@ -225,7 +237,7 @@ final class CoordinateHandler {
                 0,
                 0,
                 false,
-                new byte[0],
+                outline,
                 Acks.nobodyAsked(request.demand().acks()),
                 explanation);
         reply(to, refusal);

@@ -47,9 +47,12 @@ final class DeltaWrites {
             // Only a whole record moves this origin's dots into the vector, and other owners may write all whole
             // states.
             boolean hasManyDots = versioning.looseDots(latest.get(), stamp.dot().origin()) > budget.mostDeltas();
-            byte[] record = hasManyDots ? whole : versioning.delta(NO_CONTEXT, stamp, command.value());
+            byte[] alone = versioning.delta(NO_CONTEXT, stamp, command.value());
+            boolean isPassedOver =
+                    versioning.isRanked(latest.get()) && versioning.overrules(latest.get(), versioning.basisOf(alone));
+            byte[] record = hasManyDots || isPassedOver ? whole : alone;
             return new RecordComposer.Composed(
-                    stamp, record, view.timestamp(), view.siblings().size(), versioning.vectorOf(view.context()));
+                    stamp, record, view.current().size(), versioning.vectorOf(view.context()), false, List.of());
         } catch (IllegalArgumentException | CorruptRecordException e) {
             throw Failures.notApplied(e, Acks.nobodyAsked(command.acks()));
         }

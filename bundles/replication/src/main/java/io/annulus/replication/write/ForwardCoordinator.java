@@ -27,15 +27,19 @@ import io.annulus.replication.context.Placement;
 import io.annulus.replication.context.Underway;
 import io.annulus.replication.read.GetCommand;
 import io.annulus.replication.read.Reads;
+import io.annulus.replication.update.StaleUpdateException;
 import io.annulus.support.loop.MachineState;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /**
  * Forwards a write to an owner, because this node cannot coordinate it. The reachable owners are tried in order,
  * the next only if the previous one certainly wrote nothing. If none coordinates the key, the ring is changing,
  * and the write is handed back when this node has a new ring or after a pause. A forwarded write cannot be sent twice, so it
- * waits in the same way instead of going to an owner that is starting. Owned by the event loop.
+ * waits in the same way instead of going to an owner that is starting. An update tries the owners in ring order, this node among them, and waits instead of
+ * skipping one that is up, because two owners that order the updates of a key would leave siblings. Owned by the event loop.
  */
 final class ForwardCoordinator extends Underway {
 
@@ -66,6 +70,7 @@ final class ForwardCoordinator extends Underway {
     private final PutCommand command;
 
     private final Completion<PutOutcome> completion;
+    private final Optional<Consumer<Put>> here;
     private final int[] order;
     private final long startNanos;
     private Cancellable pause = () -> {};
@@ -75,7 +80,9 @@ final class ForwardCoordinator extends Underway {
     private boolean skippedStarting;
     private State state = State.ASKING;
 
-    ForwardCoordinator(NodeContext node, Reads reads, Put put, Placement placement) {
+    /** @param here coordinates an update on this node, if that can take its place among the owners */
+    ForwardCoordinator(NodeContext node, Reads reads, Put put, Placement placement, Optional<Consumer<Put>> here) {
+        this.here = here;
         this.node = node;
         this.reads = reads;
         this.put = put;
@@ -83,7 +90,11 @@ final class ForwardCoordinator extends Underway {
         this.placement = placement;
         this.command = put.command();
         this.completion = put.completion();
-        this.order = reads.order(placement.readers());
+        this.order = command.intent().isUpdate()
+                ? IntStream.range(0, placement.copies())
+                        .filter(index -> node.isReachable(placement.readers().get(index)))
+                        .toArray()
+                : reads.order(placement.readers());
         this.startNanos = node.now();
     }
 
@@ -91,6 +102,9 @@ final class ForwardCoordinator extends Underway {
     boolean start() {
         if (!askNext() && !awaitStarting()) {
             return false;
+        }
+        if (state == State.ENDED) {
+            return true;
         }
         node.begin(this, command.timeoutMillis(), this::deadlineOver);
         reads.probeBeside(
@@ -104,11 +118,20 @@ final class ForwardCoordinator extends Underway {
         List<RingMember> owners = placement.readers();
         while (tried < order.length) {
             RingMember owner = owners.get(order[tried++]);
-            if (reads.isStarting(owner)) {
-                skippedStarting = true;
-            } else if (!node.isSelf(owner) && send(owner)) {
+            if (node.isSelf(owner)) {
+                if (here.isPresent()) {
+                    end();
+                    here.get().accept(put.knowing(Optional.empty(), leftMillis(), completion));
+                    return true;
+                }
+            } else if (!reads.isStarting(owner) && send(owner)) {
                 asked = Optional.of(owner);
                 return true;
+            } else if (command.intent().isUpdate()) {
+                skippedStarting = true;
+                break;
+            } else {
+                skippedStarting |= reads.isStarting(owner);
             }
         }
         asked = Optional.empty();
@@ -138,16 +161,20 @@ final class ForwardCoordinator extends Underway {
                         node.now()),
                 command.key(),
                 new Change(
-                        command.intent().encode(command.seen()),
-                        command.value(),
-                        command.expiryMillis(),
-                        command.floor(),
-                        command.writeId()));
+                        encodedContext(), command.value(), command.expiryMillis(), command.floor(), command.writeId()));
         if (node.send(owner, request)) {
             return true;
         }
         node.requests().forget(requestId);
         return false;
+    }
+
+    private byte[] encodedContext() {
+        if (!node.ring().hasRanks()) {
+            return command.intent().encode(command.seen());
+        }
+        long timestamp = node.clock().isTrusted() ? node.clock().next() : 0;
+        return new ForwardedContext(command.replacement(), timestamp).encode();
     }
 
     @Override
@@ -166,6 +193,11 @@ final class ForwardCoordinator extends Underway {
         CoordinateReply reply = (CoordinateReply) message;
         if (reply.outcome() == WriteOutcome.NOT_OWNER) {
             notOwner();
+            return;
+        }
+        if (reply.outcome() == WriteOutcome.BEHIND && reply.context().length > 0) {
+            end();
+            completion.onFailure(new StaleUpdateException(reply.context()));
             return;
         }
         // Nothing was written. Another owner may reach more replicas, already serve the keyspace, or have disk space.
@@ -199,7 +231,8 @@ final class ForwardCoordinator extends Underway {
         node.ring().learnFrom(node.endpointOf(asked.orElseThrow()));
         if (node.ring().epoch() != placement.epoch()) {
             decideAnew();
-        } else if (!askNext()) {
+        } else if (command.intent().isUpdate() || !askNext()) {
+            asked = Optional.empty();
             state = state.to(State.PAUSED);
             pause = node.after(PAUSE_MILLIS, this::decideAnew);
         }

@@ -89,6 +89,17 @@ final class KeyChains {
         }
     }
 
+    /** Whether a write that enters now may be composed on a record that was read before. */
+    boolean isOpen(Table table, byte[] key) {
+        return chains.containsKey(new RecordKey(table.name(), key));
+    }
+
+    /** The record on which the next write of an open chain would be composed. */
+    Optional<byte[]> pending(Table table, byte[] key) {
+        Chain chain = chains.get(new RecordKey(table.name(), key));
+        return chain == null ? Optional.empty() : chain.latest;
+    }
+
     int size() {
         return chains.size();
     }

@@ -4,6 +4,7 @@ import io.annulus.api.StoreClosedException;
 import io.annulus.api.UnavailableException;
 import io.annulus.api.runtime.Completion;
 import io.annulus.replication.context.KeyspaceState;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -13,9 +14,23 @@ import java.util.function.Consumer;
  * @param command what to write
  * @param reroute takes the command if nothing was written and another coordinator must be chosen
  * @param completion takes the result
+ * @param known what other replicas hold of the key; without the values, unless the write has an id
  */
 record Put(
-        KeyspaceState keyspace, PutCommand command, Consumer<PutCommand> reroute, Completion<PutOutcome> completion) {
+        KeyspaceState keyspace,
+        PutCommand command,
+        Consumer<PutCommand> reroute,
+        Completion<PutOutcome> completion,
+        Optional<byte[]> known) {
+
+    Put(KeyspaceState keyspace, PutCommand command, Consumer<PutCommand> reroute, Completion<PutOutcome> completion) {
+        this(keyspace, command, reroute, completion, Optional.empty());
+    }
+
+    /** The same write after a question to other replicas. */
+    Put knowing(Optional<byte[]> record, long leftMillis, Completion<PutOutcome> receiver) {
+        return new Put(keyspace, command.within(leftMillis), reroute, receiver, record);
+    }
 
     /** Returns the unwritten command, with the time that is left, to whoever chose the coordinator. */
     void handBack(long leftMillis) {

@@ -16,19 +16,19 @@ import java.util.Optional;
  *
  * @param token token of the key
  * @param key the key
- * @param seen what the client had seen; empty array for a blind put
+ * @param replacement what it replaces
  * @param value the value, empty for a delete
  * @param demand what acknowledgements it needs; W as {@link Acks} has it
  * @param timeoutMillis how long it may take
  * @param expiryMillis wall milliseconds after which the value is hidden, 0 for never
  * @param floor what the client's session has seen: the write comes after it
  * @param writeId the client's name for the write, perhaps not tried for the first time; empty when it has none
+ *
  */
 public record PutCommand(
         Token token,
         byte[] key,
-        WriteIntent intent,
-        byte[] seen,
+        Replacement replacement,
         Optional<byte[]> value,
         AckDemand demand,
         int timeoutMillis,
@@ -39,15 +39,23 @@ public record PutCommand(
     public PutCommand {
         Objects.requireNonNull(token, "token");
         Objects.requireNonNull(key, "key");
-        Objects.requireNonNull(seen, "seen");
+        Objects.requireNonNull(replacement, "replacement");
         Objects.requireNonNull(value, "value");
         Objects.requireNonNull(demand, "demand");
         Objects.requireNonNull(floor, "floor");
         Objects.requireNonNull(writeId, "writeId");
     }
 
+    WriteIntent intent() {
+        return replacement.intent();
+    }
+
+    byte[] seen() {
+        return replacement.seen();
+    }
+
     boolean isDelta() {
-        return intent == WriteIntent.DELTA;
+        return intent() == WriteIntent.DELTA;
     }
 
     /** A write of a record that is there already, to the keyspace's W of owners. */
@@ -64,8 +72,7 @@ public record PutCommand(
         return new PutCommand(
                 token,
                 key,
-                WriteIntent.REPLACE,
-                new byte[0],
+                new Replacement(WriteIntent.REPLACE, new byte[0]),
                 Optional.empty(),
                 new AckDemand(Acks.of(level), false, Spread.ANY),
                 timeoutMillis,
@@ -93,11 +100,11 @@ public record PutCommand(
 
     /** The same with another floor. */
     PutCommand after(Floor other) {
-        return new PutCommand(token, key, intent, seen, value, demand, timeoutMillis, expiryMillis, other, writeId);
+        return new PutCommand(token, key, replacement, value, demand, timeoutMillis, expiryMillis, other, writeId);
     }
 
     /** The same with what is left of its time. */
     PutCommand within(long leftMillis) {
-        return new PutCommand(token, key, intent, seen, value, demand, (int) leftMillis, expiryMillis, floor, writeId);
+        return new PutCommand(token, key, replacement, value, demand, (int) leftMillis, expiryMillis, floor, writeId);
     }
 }

@@ -15,7 +15,6 @@ import io.annulus.api.WriteId;
 import io.annulus.api.ring.ReplicaSet;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.CorruptDataException;
-import io.annulus.api.storage.Durability;
 import io.annulus.api.version.CorruptRecordException;
 import io.annulus.api.version.Dot;
 import io.annulus.api.version.Stamp;
@@ -27,7 +26,6 @@ import io.annulus.replication.context.Underway;
 import io.annulus.replication.read.GetCommand;
 import io.annulus.replication.read.Reads;
 import io.annulus.replication.replica.LocalReplica;
-import io.annulus.spi.storage.DiskFullException;
 import io.annulus.support.loop.MachineState;
 import java.util.Optional;
 import java.util.function.Function;
@@ -50,6 +48,16 @@ final class PutCoordinator extends Underway implements KeyChains.Composer, Compl
     interface Replicator {
         WriteOperation create(KeyspaceState keyspace, Placement placement, PutCommand command);
     }
+
+    /** What all coordinators of a node share. */
+    record Parts(
+            NodeContext node,
+            LocalReplica local,
+            RecordComposer composer,
+            KeyChains chains,
+            Reads reads,
+            UpdateTurns turns,
+            Replicator replicator) {}
 
     private enum State implements MachineState<State> {
         /** Checks the write and composes its record, without waiting. */
@@ -85,8 +93,7 @@ final class PutCoordinator extends Underway implements KeyChains.Composer, Compl
     private final LocalReplica local;
     private final RecordComposer composer;
     private final KeyChains chains;
-    private final Reads reads;
-    private final Replicator replicator;
+    private final Parts parts;
     private final Put put;
     private final KeyspaceState keyspace;
     private final PutCommand command;
@@ -100,20 +107,12 @@ final class PutCoordinator extends Underway implements KeyChains.Composer, Compl
     /** Whether the count of unsettled writes came from a range in doubt, where it may be too low. */
     private boolean isCountInDoubt;
 
-    PutCoordinator(
-            NodeContext node,
-            LocalReplica local,
-            RecordComposer composer,
-            KeyChains chains,
-            Reads reads,
-            Replicator replicator,
-            Put put) {
-        this.node = node;
-        this.local = local;
-        this.composer = composer;
-        this.chains = chains;
-        this.reads = reads;
-        this.replicator = replicator;
+    PutCoordinator(Parts parts, Put put) {
+        this.parts = parts;
+        this.node = parts.node();
+        this.local = parts.local();
+        this.composer = parts.composer();
+        this.chains = parts.chains();
         this.put = put;
         this.keyspace = put.keyspace();
         this.command = put.command();
@@ -192,7 +191,9 @@ final class PutCoordinator extends Underway implements KeyChains.Composer, Compl
         }
         Optional<byte[]> base;
         try {
-            base = composer.join(latest, fetched);
+            base = composer.join(
+                    composer.join(latest, fetched),
+                    command.intent() == WriteIntent.PLAIN ? put.known() : Optional.empty());
             if (!composer.coversSession(base, command)) {
                 fetch();
                 return latest;
@@ -205,13 +206,19 @@ final class PutCoordinator extends Underway implements KeyChains.Composer, Compl
                 settle(base.get());
                 return latest;
             }
+            if (command.intent().isUpdate()
+                    && !parts.turns().admits(put, composer.join(base, put.known()), leftMillis())) {
+                state = state.to(State.REFUSED);
+                return latest;
+            }
         } catch (CorruptRecordException e) {
             refuse(Failures.notApplied(e, nobodyAsked()));
             return latest;
         }
         boolean inDoubt = local.isInDoubt(keyspace, command.token());
-        boolean accepted =
-                replicate(dot -> composer.onTop(keyspace, command, dot, base, placement, inDoubt), this::appendInChain);
+        boolean accepted = replicate(
+                dot -> composer.onTop(keyspace, command, dot, base, placement, inDoubt),
+                (record, done) -> new ChainAppend(parts, put, done).start(write, record));
         if (!accepted) {
             return latest;
         }
@@ -234,20 +241,22 @@ final class PutCoordinator extends Underway implements KeyChains.Composer, Compl
     /** The write operation has reached its quorum. */
     @Override
     public void onResult(Receipt receipt) {
-        long timestamp = keyspace.settings().mode() == KeyspaceMode.LAST_WRITE_WINS ? composed.timestamp() : 0;
+        endUpdate();
+        composer.reportRemoved(put, composed);
         put.completion()
                 .onResult(new PutOutcome(
                         composed.stamp().dot(),
-                        timestamp,
+                        composed.stamp().timestamp(),
                         composed.siblings(),
                         composed.context(),
-                        write.isDiscarded(),
+                        write.isDiscarded() || composed.isLate(),
                         receipt));
     }
 
     /** The write operation has failed. An unknown outcome gets a write id if the owners can resolve it. */
     @Override
     public void onFailure(Throwable cause) {
+        endUpdate();
         if (cause instanceof OutcomeUnknownException unknown && write.canBeSettled()) {
             // An id keeps the epoch in which it was issued, even when it is retried under a later ring.
             long issuedIn = command.writeId().map(WriteId::ringEpoch).orElse(placement.epoch());
@@ -257,6 +266,12 @@ final class PutCoordinator extends Underway implements KeyChains.Composer, Compl
                     .onFailure(new OutcomeUnknownException(unknown.getMessage(), unknown.receipt(), Optional.of(id)));
         } else {
             put.completion().onFailure(cause);
+        }
+    }
+
+    private void endUpdate() {
+        if (command.intent().isUpdate()) {
+            parts.turns().written(put);
         }
     }
 
@@ -272,23 +287,27 @@ final class PutCoordinator extends Underway implements KeyChains.Composer, Compl
     }
 
     private WriteOperation newOperation(PutCommand step) {
-        WriteOperation operation = replicator.create(keyspace, placement, step);
+        WriteOperation operation = parts.replicator().create(keyspace, placement, step);
         if (command.value().isEmpty()) {
             operation.serveDelete();
         }
         return operation;
     }
 
-    /** Returns false, without any effect, if the client's session has seen more than its context covers. A CRDT's delta needs the record. */
+    /** Returns false, without any effect, if the client's session has seen more than its context covers. A CRDT's delta and an update need the record. */
     private boolean writeDelta() {
         if (command.isDelta()) {
             refuse(DeltaWrites.refusal(command));
             return true;
         }
-        if (keyspace.rules().isBounded() || !composer.coversSession(Optional.empty(), command)) {
+        if (command.intent().isUpdate()) {
+            refuse(WriteErrors.cannotOrder(node.self(), nobodyAsked()));
+            return true;
+        }
+        if (keyspace.rules().isBounded() || !composer.coversSession(put.known(), command)) {
             return false;
         }
-        replicate(dot -> composer.delta(keyspace, command, dot), write::append);
+        replicate(dot -> composer.delta(put, dot), write::append);
         return true;
     }
 
@@ -326,18 +345,19 @@ final class PutCoordinator extends Underway implements KeyChains.Composer, Compl
         int millis = (int) Math.max(1, leftMillis() * 3 / 4);
         ReadOptions level = keyspace.rules().isBounded() ? ReadOptions.quorum() : ReadOptions.one();
         GetCommand read = new GetCommand(command.token(), command.key(), level, millis).after(command.floor());
-        reads.get(
-                keyspace,
-                placement,
-                read,
-                Completion.of(
-                        outcome -> {
-                            fetched = outcome.record();
-                            isCountInDoubt = outcome.receipt().admittedOwners()
-                                    < outcome.receipt().required();
-                            enterChain();
-                        },
-                        this::refuse));
+        parts.reads()
+                .get(
+                        keyspace,
+                        placement,
+                        read,
+                        Completion.of(
+                                outcome -> {
+                                    fetched = outcome.record();
+                                    isCountInDoubt = outcome.receipt().admittedOwners()
+                                            < outcome.receipt().required();
+                                    enterChain();
+                                },
+                                this::refuse));
     }
 
     /** If the record may hold a deleted value, the write waits, goes on as a delta, or is refused. */
@@ -370,7 +390,7 @@ final class PutCoordinator extends Underway implements KeyChains.Composer, Compl
             refuse(e);
             return false;
         }
-        if (!next.isReader(node.self())) {
+        if (!next.isReader(node.self()) || command.intent().isUpdate()) {
             state = state.to(State.REFUSED);
             put.handBack(leftMillis());
             return false;
@@ -382,15 +402,7 @@ final class PutCoordinator extends Underway implements KeyChains.Composer, Compl
         if (command.isFor(local, placement)) {
             return true;
         }
-        String self = "Node " + node.self();
-        String id = "write id " + command.writeId().orElseThrow();
-        String why = command.isKnown(placement)
-                ? self + " has lost its data and cannot determine whether " + id
-                        + " was resolved as not applied. This attempt was not applied."
-                        + " Start another owner of the key."
-                : self + " has not yet received the ring epoch in which " + id
-                        + " was issued. This attempt was not applied; retry.";
-        refuse(new UnavailableException(why, nobodyAsked()));
+        refuse(WriteErrors.unknownId(node.self(), command, placement, nobodyAsked()));
         return false;
     }
 
@@ -415,6 +427,9 @@ final class PutCoordinator extends Underway implements KeyChains.Composer, Compl
         }
         if (keyspace.rules().isBounded()) {
             composed = composed.with(composer.versioning().counted(composed.record(), tallyDot.get()));
+        }
+        if (command.intent().isUpdate()) {
+            parts.turns().writing(put, composed.record());
         }
         state = state.to(State.REPLICATING);
         return write.start(composed.record(), left, append, this);
@@ -443,33 +458,6 @@ final class PutCoordinator extends Underway implements KeyChains.Composer, Compl
         } else {
             start(placement);
         }
-    }
-
-    /** An append that fails after it was accepted may have reached other nodes, so its origin must not be used again. */
-    private void appendInChain(byte[] record, Completion<Durability> done) {
-        chains.appendBegan(keyspace.table(), command.key());
-        boolean[] accepted = new boolean[1];
-        write.append(record, new Completion<>() {
-            @Override
-            public void onResult(Durability durability) {
-                chains.appendEnded(keyspace.table(), command.key());
-                done.onResult(durability);
-            }
-
-            @Override
-            public void onFailure(Throwable cause) {
-                if (accepted[0]) {
-                    composer.abandonOrigin();
-                }
-                boolean mayLiveOn = accepted[0]
-                        && DiskFullException.isCauseOf(cause)
-                        && (keyspace.rules().isBounded() || chains.hasSeveralAppends(keyspace.table(), command.key()));
-                chains.appendEnded(keyspace.table(), command.key());
-                done.onFailure(
-                        mayLiveOn ? new IllegalStateException("A later write may contain the record.", cause) : cause);
-            }
-        });
-        accepted[0] = true;
     }
 
     private void refuse(Throwable cause) {

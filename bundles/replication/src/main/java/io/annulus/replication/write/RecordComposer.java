@@ -15,6 +15,7 @@ import io.annulus.api.version.DotSupply;
 import io.annulus.api.version.Stamp;
 import io.annulus.api.version.Versioned;
 import io.annulus.crdt.DeltaBudget;
+import io.annulus.replication.client.Discards;
 import io.annulus.replication.context.Contention;
 import io.annulus.replication.context.Failures;
 import io.annulus.replication.context.KeyspaceState;
@@ -24,6 +25,8 @@ import io.annulus.replication.context.Placement;
 import io.annulus.replication.context.Retention;
 import io.annulus.replication.fence.Fence;
 import io.annulus.spi.version.RecordFormat;
+import io.annulus.spi.version.RecordFormat.Overwritten;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.LongStream;
@@ -44,13 +47,15 @@ public final class RecordComposer {
      *
      * @param stamp its dot and timestamp
      * @param record the bytes that are sent and stored
-     * @param timestamp timestamp of the record
-     * @param siblings number of values in the record
+     *
+     * @param siblings number of current values in the record
      * @param context causal context of the record
+     * @param isLate whether it has lost to a later overwrite already
+     * @param removed the values that were passed over, and that it replaces
      */
-    record Composed(Stamp stamp, byte[] record, long timestamp, int siblings, byte[] context) {
+    record Composed(Stamp stamp, byte[] record, int siblings, byte[] context, boolean isLate, List<Versioned> removed) {
         Composed with(byte[] other) {
-            return new Composed(stamp, other, timestamp, siblings, context);
+            return new Composed(stamp, other, siblings, context, isLate, removed);
         }
     }
 
@@ -78,8 +83,12 @@ public final class RecordComposer {
     private final Retention retention;
     private final OwnershipPeriods periods;
     private final WriteAges ages;
+    private final Discards discards;
+    private final StandInRun standInRun = new StandInRun();
 
-    public RecordComposer(NodeContext node, RecordFormat versioning, DotSupply dots, Retention retention) {
+    public RecordComposer(
+            NodeContext node, RecordFormat versioning, DotSupply dots, Retention retention, Discards discards) {
+        this.discards = discards;
         this.node = node;
         this.versioning = versioning;
         this.dots = dots;
@@ -112,17 +121,42 @@ public final class RecordComposer {
 
     /** Composes a last-write-wins register, which needs no read. */
     Composed register(KeyspaceState keyspace, PutCommand command, Dot dot) {
-        return compose(keyspace, command, dot, Optional.empty(), stamp -> versioning.register(stamp, command.value()));
-    }
-
-    /** Composes a causal write without knowing the key's record, as a stand-in or with a corrupt local copy. */
-    Composed delta(KeyspaceState keyspace, PutCommand command, Dot dot) {
         return compose(
                 keyspace,
                 command,
-                derived(command, dot, DELTA_ORIGIN),
+                dot,
                 Optional.empty(),
-                stamp -> versioning.delta(command.seen(), stamp, command.value()));
+                stamp -> written(versioning.register(stamp, command.value()), stamp));
+    }
+
+    /** Composes a causal write without knowing the key's record, as a stand-in or with a corrupt local copy. */
+    Composed delta(Put put, Dot dot) {
+        PutCommand command = put.command();
+        Function<Stamp, Overwritten> encoder = command.intent() == WriteIntent.PLAIN
+                ? stamp -> overwriteUnread(put, stamp)
+                : stamp -> written(versioning.delta(command.seen(), stamp, command.value()), stamp);
+        return compose(put.keyspace(), command, derived(command, dot, DELTA_ORIGIN), Optional.empty(), encoder);
+    }
+
+    private Overwritten overwriteUnread(Put put, Stamp fresh) {
+        if (put.command().writeId().isPresent()) {
+            return versioning.overwriteNamed(put.known(), fresh, put.command().value());
+        }
+        long above = put.known()
+                .map(record -> versioning.head(record).timestamp() + 1)
+                .orElse(0L);
+        Stamp stamp = standInRun.next(new Stamp(fresh.dot(), Math.max(above, fresh.timestamp()), fresh.expiryMillis()));
+        byte[] own = versioning.overwriteOwn(stamp, put.command().value());
+        return written(
+                put.known()
+                        .map(record -> versioning.join(
+                                own,
+                                versioning.named(
+                                        versioning.contextOf(record),
+                                        stamp,
+                                        put.command().value())))
+                        .orElse(own),
+                stamp);
     }
 
     /** Composes a causal write on top of an owner's latest record. */
@@ -144,9 +178,63 @@ public final class RecordComposer {
                 command,
                 derived(command, dot, originBits),
                 latest,
-                stamp -> command.writeId().isPresent()
-                        ? joinWithId(command, latest, stamp)
-                        : versioning.update(latest, replaced(command, latest), stamp, command.value()));
+                stamp -> encodeOnTop(command, latest, stamp));
+    }
+
+    private Overwritten encodeOnTop(PutCommand command, Optional<byte[]> latest, Stamp stamp) {
+        boolean isNamed = command.writeId().isPresent();
+        if (isNamed && latest.isPresent() && Fence.isAround(versioning, latest.get(), stamp.dot())) {
+            throw new IllegalArgumentException(
+                    "The write with id " + command.writeId().orElseThrow()
+                            + " was resolved as not applied and can no longer be applied. Use a new write id.");
+        }
+        if (command.intent() == WriteIntent.PLAIN) {
+            return isNamed
+                    ? versioning.overwriteNamed(latest, stamp, command.value())
+                    : versioning.overwrite(latest, stamp, command.value());
+        }
+        if (command.intent().isUpdate()) {
+            return written(
+                    versioning.successor(latest, command.seen(), stamp, command.value(), ages.unpurgedTimestamp()),
+                    stamp);
+        }
+        byte[] record = isNamed
+                ? join(latest, Optional.of(versioning.named(command.seen(), stamp, command.value())))
+                        .orElseThrow()
+                : versioning.update(latest, replaced(command, latest), stamp, command.value());
+        return new Overwritten(
+                record,
+                stamp,
+                false,
+                latest.filter(versioning::hasPassedOver)
+                        .map(before -> passedOverOnlyIn(before, record))
+                        .orElse(List.of()));
+    }
+
+    private List<Versioned> passedOverOnlyIn(byte[] before, byte[] after) {
+        List<Dot> kept =
+                versioning.view(after).siblings().stream().map(Versioned::dot).toList();
+        return versioning.view(before).siblings().stream()
+                .filter(value -> value.isPassedOver() && !kept.contains(value.dot()))
+                .toList();
+    }
+
+    private static Overwritten written(byte[] record, Stamp stamp) {
+        return new Overwritten(record, stamp, false, List.of());
+    }
+
+    /** Reports the values that were passed over, and that an acknowledged write has removed. */
+    void reportRemoved(Put put, Composed composed) {
+        discards.tellRemoved(
+                put.keyspace().name(),
+                put.command().key(),
+                composed.removed(),
+                node.time().millis());
+    }
+
+    /** Whether {@link #reportRemoved} needs the values. */
+    boolean hasListeners() {
+        return discards.hasListeners();
     }
 
     private long ownerBits(KeyspaceState keyspace, Token token, Placement placement) {
@@ -222,7 +310,7 @@ public final class RecordComposer {
             PutCommand command,
             Dot dot,
             Optional<byte[]> latest,
-            Function<Stamp, byte[]> encoder) {
+            Function<Stamp, Overwritten> encoder) {
         boolean isCausal = keyspace.settings().kind() == KeyspaceKind.CAUSAL;
         Stamp stamp = stamp(keyspace, command, dot);
         if (outlivesMaxTtl(keyspace, command, stamp.timestamp())) {
@@ -232,14 +320,15 @@ public final class RecordComposer {
                             + "'. The write was not applied. Synchronize the nodes' clocks.",
                     Acks.nobodyAsked(command.acks()));
         }
-        byte[] record;
+        Overwritten written;
         try {
-            record = encoder.apply(stamp);
+            written = encoder.apply(stamp);
         } catch (IllegalArgumentException | CorruptRecordException e) {
             throw Failures.notApplied(e, Acks.nobodyAsked(command.acks()));
         }
+        byte[] record = written.record();
         if (command.value().isPresent()) {
-            record = ages.ofValue(record, stamp);
+            record = ages.ofValue(record, written.stamp());
         }
         if (command.value().isEmpty() || command.expiryMillis() != 0) {
             record = ages.ofTombstone(record, isCausal);
@@ -253,7 +342,8 @@ public final class RecordComposer {
                 throw tooMany(keyspace, command, head.siblings(), record.length);
             }
         }
-        return new Composed(stamp, record, head.timestamp(), head.siblings(), head.context());
+        return new Composed(
+                written.stamp(), record, head.current(), head.context(), written.isLate(), written.removed());
     }
 
     /** The dot under a derived origin. A write id is used unchanged. */
@@ -280,16 +370,6 @@ public final class RecordComposer {
         long next = keyspace.settings().kind() == KeyspaceKind.CAUSAL ? ages.causalTimestamp(own) : own;
         long seen = command.floor().timestamp();
         return Long.compareUnsigned(next, seen) > 0 ? next : seen + 1;
-    }
-
-    private byte[] joinWithId(PutCommand command, Optional<byte[]> latest, Stamp stamp) {
-        if (latest.isPresent() && Fence.isAround(versioning, latest.get(), stamp.dot())) {
-            throw new IllegalArgumentException(
-                    "The write with id " + command.writeId().orElseThrow()
-                            + " was resolved as not applied and can no longer be applied. Use a new write id.");
-        }
-        byte[] named = versioning.named(command.seen(), stamp, command.value());
-        return latest.map(record -> versioning.join(record, named)).orElse(named);
     }
 
     private int siblingsOf(Optional<byte[]> latest) {

@@ -19,7 +19,7 @@ record WriteAges(NodeContext node, RecordFormat versioning, Retention retention)
     private static final int COUNTER_BITS = 16;
 
     /**
-     * A causal timestamp orders no writes, so a clock that is known to be wrong need not give it. Below feature level 4 a record cannot hold
+     * A causal write is stamped above what it has seen, so a clock that is known to be wrong need not give its time. Below feature level 4 a record cannot hold
      * its age apart from its timestamp, so that must stay within what a purge allows for.
      */
     long causalTimestamp(long own) {
@@ -65,6 +65,13 @@ record WriteAges(NodeContext node, RecordFormat versioning, Retention retention)
         return hasBounds() && versioning.isTombstone(versioning.withoutExpired(record, millis))
                 ? versioning.unsealed(record)
                 : record;
+    }
+
+    /** A timestamp after that of every tombstone that some replicas have purged and others still hold. */
+    long unpurgedTimestamp() {
+        return retention.keepMillis() == 0
+                ? 0
+                : Math.max(0, node.time().estimateMillis() - retention.leastKeepMillis() / 2) << COUNTER_BITS;
     }
 
     private boolean hasBounds() {

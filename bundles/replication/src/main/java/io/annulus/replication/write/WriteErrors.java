@@ -6,12 +6,14 @@ import io.annulus.api.OverloadedException;
 import io.annulus.api.Receipt;
 import io.annulus.api.UnavailableException;
 import io.annulus.api.cluster.Membership;
+import io.annulus.api.cluster.NodeId;
 import io.annulus.api.storage.StorageFencedException;
 import io.annulus.replication.context.Failures;
 import io.annulus.replication.context.KeyspaceState;
+import io.annulus.replication.context.Placement;
 import io.annulus.replication.space.FullDisks;
 
-/** The errors of a {@link WriteOperation}. */
+/** The errors of a {@link PutCoordinator} and its {@link WriteOperation}. */
 final class WriteErrors {
 
     private WriteErrors() {}
@@ -69,5 +71,23 @@ final class WriteErrors {
                         + ", and not every owner has confirmed the key's earlier writes (" + receipt.summary()
                         + "). The write was not applied. Start the missing owner, or remove it from the ring.",
                 receipt);
+    }
+
+    static AnnulusException cannotOrder(NodeId self, Receipt receipt) {
+        return new UnavailableException(
+                "Node " + self
+                        + " has no usable record of the key, and no other owner took the update. It was not applied; retry.",
+                receipt);
+    }
+
+    /** The refusal of a write id that this node cannot judge. */
+    static AnnulusException unknownId(NodeId self, PutCommand command, Placement placement, Receipt receipt) {
+        String id = "write id " + command.writeId().orElseThrow();
+        String why = command.isKnown(placement)
+                ? " has lost its data and cannot determine whether " + id
+                        + " was resolved as not applied. This attempt was not applied. Start another owner of the key."
+                : " has not yet received the ring epoch in which " + id
+                        + " was issued. This attempt was not applied; retry.";
+        return new UnavailableException("Node " + self + why, receipt);
     }
 }

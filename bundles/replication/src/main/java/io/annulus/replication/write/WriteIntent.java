@@ -4,14 +4,20 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** What a causal write replaces. A forwarded write carries it as a mark before its context, whose own first byte is 1. Marks need feature level 2. */
+/** What a causal write replaces. A forwarded write carries it as a mark before its context, whose own first byte is 1. From feature level 5 on, a {@link ForwardedContext} carries its ordinal instead. */
 public enum WriteIntent {
     /** It replaces what the client had seen. */
     REPLACE,
     /** Its value is a CRDT's delta, which replaces nothing. */
     DELTA((byte) 2),
-    /** It also replaces everything that its coordinator holds. */
-    OVERWRITE((byte) 3);
+    /** It also replaces everything that its coordinator holds. It is the overwrite of feature level 4, whose caller has read the context. */
+    OVERWRITE((byte) 3),
+    /** It replaces what a majority of the owners holds, and passes over the earlier writes that it has not seen. */
+    PLAIN,
+    /** It replaces what an update has read, unless the coordinator holds more. */
+    UPDATE,
+    /** The same after the coordinator has refused it once, and given it the key's turn. */
+    UPDATE_IN_TURN;
 
     private final byte[] mark;
 
@@ -35,10 +41,13 @@ public enum WriteIntent {
     byte[] encode(byte[] seen) {
         return this == REPLACE
                 ? seen
-                : ByteBuffer.allocate(encodedBytes(seen)).put(mark).put(seen).array();
+                : ByteBuffer.allocate(mark.length + seen.length)
+                        .put(mark)
+                        .put(seen)
+                        .array();
     }
 
-    public int encodedBytes(byte[] seen) {
-        return mark.length + seen.length;
+    boolean isUpdate() {
+        return this == UPDATE || this == UPDATE_IN_TURN;
     }
 }

@@ -20,6 +20,8 @@ import io.annulus.replication.read.Reads;
 import io.annulus.replication.replica.LocalReplica;
 import io.annulus.spi.time.ClockTrust;
 import io.annulus.spi.write.WriteReplies;
+import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Starts the writes of this node and decides who coordinates each: this node, an owner, or this node as a stand-in if
@@ -32,13 +34,15 @@ public final class Writes {
     private final NodeContext node;
     private final LocalReplica local;
     private final WriteOperation.Parts parts;
-    private final RecordComposer composer;
+
     private final Reads reads;
     private final LingeringWrites lingering;
     private final CoordinateHandler handler;
     private final TimestampFloors floors;
     private final KeyChains chains = new KeyChains();
-    private final PutCoordinator.Replicator replicator = this::newOperation;
+    private final PutCoordinator.Parts shared;
+    private final OutlineExchange exchange;
+    private final Predecessors predecessors;
 
     public Writes(
             NodeContext node,
@@ -50,16 +54,21 @@ public final class Writes {
             LoadConfig config) {
         this.node = node;
         this.local = local;
-        this.composer = composer;
+
         this.reads = reads;
         this.lingering = new LingeringWrites(config.maxInFlight(), config.maxInFlightBytes());
         this.parts = new WriteOperation.Parts(node, local, hints, lingering, new WriteSender(node));
-        this.floors = new TimestampFloors(node, reads, composer.versioning()::floor, this::startCoordinator);
+        this.shared = new PutCoordinator.Parts(
+                node, local, composer, chains, reads, new UpdateTurns(node, composer.versioning()), this::newOperation);
+        this.exchange = new OutlineExchange(node, local, composer.versioning(), chains, reads.times());
+        this.predecessors = new Predecessors(shared, exchange, this::startCoordinator);
+        this.floors = new TimestampFloors(node, reads, composer.versioning()::floor, predecessors::find);
         this.handler = new CoordinateHandler(
                 node, local, composer, this::coordinate, admission.newShare(), config.maxInFlight());
     }
 
     public void register(Routes routes) {
+        exchange.register(routes);
         routes.on(Verb.COORDINATE_REQUEST, CoordinateRequest.class, handler::onRequest);
         routes.replies(Verb.COORDINATE_REPLY, CoordinateReply.class, CoordinateReply::requestId);
         routes.replies(Verb.WRITE_REPLY, WriteReply.class, WriteReply::requestId);
@@ -82,6 +91,10 @@ public final class Writes {
             Placement placement = node.ring().place(keyspace, command.token());
             placement.check("W", command.acks());
             Put put = new Put(keyspace, command, left -> put(keyspace, left, completion), completion);
+            if (command.intent().isUpdate()) {
+                update(put, placement);
+                return;
+            }
             boolean here = coordinatesHere(keyspace, placement);
             if (here
                     && command.isFor(local, placement)
@@ -90,7 +103,7 @@ public final class Writes {
                 coordinate(put, placement);
                 return;
             }
-            boolean forwarded = new ForwardCoordinator(node, reads, put, placement).start();
+            boolean forwarded = new ForwardCoordinator(node, reads, put, placement, Optional.empty()).start();
             if (!forwarded && here) {
                 coordinate(put, placement);
             } else if (!forwarded) {
@@ -136,6 +149,17 @@ public final class Writes {
         return chains.size();
     }
 
+    /** All nodes give an update to the first owner that takes it, however slow that is. */
+    private void update(Put put, Placement placement) {
+        boolean isAble = !local.isFenced() && !local.isOutdated() && !lacksSpace(put.keyspace(), put.command());
+        Optional<Consumer<Put>> here = isAble ? Optional.of(own -> coordinate(own, placement)) : Optional.empty();
+        if (isAble && node.isSelf(placement.readers().get(0))) {
+            coordinate(put, placement);
+        } else if (!new ForwardCoordinator(node, reads, put, placement, here).start()) {
+            coordinate(put, placement);
+        }
+    }
+
     private boolean coordinatesHere(KeyspaceState keyspace, Placement placement) {
         return keyspace.settings().mode() == KeyspaceMode.LAST_WRITE_WINS
                 ? node.clock().isTrusted()
@@ -160,7 +184,7 @@ public final class Writes {
     }
 
     private void startCoordinator(Put put, Placement placement) {
-        new PutCoordinator(node, local, composer, chains, reads, replicator, put).start(placement);
+        new PutCoordinator(shared, put).start(placement);
     }
 
     private WriteOperation newOperation(KeyspaceState keyspace, Placement placement, PutCommand command) {

@@ -1,14 +1,16 @@
-package io.annulus.replication.keys;
+package io.annulus.replication.client;
 
 import io.annulus.api.DiscardListener;
 import io.annulus.api.DiscardedWrite;
 import io.annulus.api.runtime.NodeRuntime;
+import io.annulus.api.version.Versioned;
 import io.annulus.spi.health.Callbacks;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Counts the acknowledged writes that lost to a later one at once, and tells whoever wants to know. Any thread; told on the event loop. */
+/** Counts the acknowledged writes that lost to a later one, and tells whoever wants to know. Any thread; told on the event loop. */
 public final class Discards {
 
     /** Each has threads of its own, even beside another of its class. */
@@ -52,6 +54,15 @@ public final class Discards {
             // A listener that falls behind misses writes; its lane reports that as a problem.
             if (each.callbacks().refusal().isEmpty()) {
                 each.callbacks().execute(() -> each.listener().discarded(write));
+            }
+        }
+    }
+
+    /** Reports the values of a key that were passed over and are now removed, unless they had expired. Event loop only. */
+    public void tellRemoved(String keyspace, byte[] key, List<Versioned> values, long nowMillis) {
+        for (Versioned value : values) {
+            if (value.isPassedOver() && (value.expiryMillis() == 0 || value.expiryMillis() > nowMillis)) {
+                tell(new DiscardedWrite(keyspace, key, Optional.of(value.value()), value.dot()));
             }
         }
     }

@@ -1,0 +1,125 @@
+package io.annulus.transport.codec;
+
+import io.annulus.api.message.ReplicaStatus;
+import io.annulus.spi.write.Outlines;
+import io.annulus.transport.sbe.OutlineAnswersDecoder;
+import io.annulus.transport.sbe.OutlineAnswersEncoder;
+import io.annulus.transport.sbe.OutlineQuestionsDecoder;
+import io.annulus.transport.sbe.OutlineQuestionsEncoder;
+import java.util.ArrayList;
+import java.util.List;
+import org.agrona.MutableDirectBuffer;
+
+/** The codecs of {@link Outlines}. */
+final class OutlinesCodec {
+
+    private OutlinesCodec() {}
+
+    static final class OfQuestions extends Codec<Outlines.Questions> {
+        private final OutlineQuestionsEncoder encoder = new OutlineQuestionsEncoder();
+        private final OutlineQuestionsDecoder decoder = new OutlineQuestionsDecoder();
+        private final RepeatedText keyspaces = new RepeatedText("keyspace");
+
+        OfQuestions() {
+            super(Outlines.Questions.class, OutlineQuestionsDecoder.TEMPLATE_ID, OutlineQuestionsDecoder.BLOCK_LENGTH);
+        }
+
+        @Override
+        long variableBytes(Outlines.Questions message) {
+            long size = 0;
+            for (Outlines.Question question : message.questions()) {
+                size += ENTRY_BYTES + question.key().length;
+            }
+            return size;
+        }
+
+        @Override
+        int encode(Outlines.Questions message, MutableDirectBuffer buffer, int offset) {
+            OutlineQuestionsEncoder.QuestionsEncoder next = encoder.wrapAndApplyHeader(buffer, offset, header)
+                    .ringEpoch(message.ringEpoch())
+                    .questionsCount(message.questions().size());
+            for (Outlines.Question question : message.questions()) {
+                next.next()
+                        .requestId(question.requestId())
+                        .withPending(Texts.flag(question.withPending()))
+                        .putKey(question.key(), 0, question.key().length);
+            }
+            byte[] keyspace = keyspaces.utf8(message.keyspace());
+            encoder.putKeyspace(keyspace, 0, keyspace.length);
+            return HEADER + encoder.encodedLength();
+        }
+
+        @Override
+        Outlines.Questions decode(Payload payload) throws MalformedMessageException {
+            decoder.wrap(payload.view(), HEADER, OutlineQuestionsDecoder.BLOCK_LENGTH, VERSION);
+            OutlineQuestionsDecoder.QuestionsDecoder next = decoder.questions();
+            payload.group(
+                    "questions",
+                    next.actingBlockLength(),
+                    OutlineQuestionsDecoder.QuestionsDecoder.sbeBlockLength(),
+                    next.count());
+            List<Outlines.Question> questions = new ArrayList<>(next.count());
+            while (next.hasNext()) {
+                long requestId = next.next().requestId();
+                boolean withPending = payload.isSet(next.withPending());
+                next.wrapKey(payload.part());
+                questions.add(new Outlines.Question(requestId, withPending, payload.bytes()));
+            }
+            decoder.wrapKeyspace(payload.part());
+            String keyspace = keyspaces.read(payload);
+            payload.end(decoder.limit());
+            return new Outlines.Questions(decoder.ringEpoch(), keyspace, questions);
+        }
+    }
+
+    static final class OfAnswers extends Codec<Outlines.Answers> {
+        private final OutlineAnswersEncoder encoder = new OutlineAnswersEncoder();
+        private final OutlineAnswersDecoder decoder = new OutlineAnswersDecoder();
+
+        OfAnswers() {
+            super(Outlines.Answers.class, OutlineAnswersDecoder.TEMPLATE_ID, OutlineAnswersDecoder.BLOCK_LENGTH);
+        }
+
+        @Override
+        long variableBytes(Outlines.Answers message) {
+            long size = 0;
+            for (Outlines.Answer answer : message.answers()) {
+                size += ENTRY_BYTES + answer.outline().length;
+            }
+            return size;
+        }
+
+        @Override
+        int encode(Outlines.Answers message, MutableDirectBuffer buffer, int offset) {
+            OutlineAnswersEncoder.AnswersEncoder next = encoder.wrapAndApplyHeader(buffer, offset, header)
+                    .answersCount(message.answers().size());
+            for (Outlines.Answer answer : message.answers()) {
+                next.next()
+                        .requestId(answer.requestId())
+                        .status(Codes.code(answer.status()))
+                        .putOutline(answer.outline(), 0, answer.outline().length);
+            }
+            return HEADER + encoder.encodedLength();
+        }
+
+        @Override
+        Outlines.Answers decode(Payload payload) throws MalformedMessageException {
+            decoder.wrap(payload.view(), HEADER, OutlineAnswersDecoder.BLOCK_LENGTH, VERSION);
+            OutlineAnswersDecoder.AnswersDecoder next = decoder.answers();
+            payload.group(
+                    "answers",
+                    next.actingBlockLength(),
+                    OutlineAnswersDecoder.AnswersDecoder.sbeBlockLength(),
+                    next.count());
+            List<Outlines.Answer> answers = new ArrayList<>(next.count());
+            while (next.hasNext()) {
+                long requestId = next.next().requestId();
+                ReplicaStatus status = Codes.status(next.status(), payload);
+                next.wrapOutline(payload.part());
+                answers.add(new Outlines.Answer(requestId, status, payload.bytes()));
+            }
+            payload.end(decoder.limit());
+            return new Outlines.Answers(answers);
+        }
+    }
+}

@@ -1,0 +1,120 @@
+package io.annulus.replication.keys;
+
+import io.annulus.api.KeyspaceMode;
+import io.annulus.api.Operation;
+import io.annulus.api.ReadOptions;
+import io.annulus.api.ReadResult;
+import io.annulus.api.WriteResult;
+import io.annulus.api.ring.Token;
+import io.annulus.api.runtime.Completion;
+import io.annulus.api.version.Floor;
+import io.annulus.replication.client.Discards;
+import io.annulus.replication.context.KeyspaceState;
+import io.annulus.replication.context.NodeContext;
+import io.annulus.replication.operation.Caller;
+import io.annulus.replication.operation.OperationSteps;
+import io.annulus.replication.read.GetCommand;
+import io.annulus.replication.update.UpdateRequest;
+import io.annulus.replication.update.UpdateStore;
+import io.annulus.replication.write.Replacement;
+import io.annulus.replication.write.WriteIntent;
+import io.annulus.spi.version.RecordFormat;
+import io.annulus.support.loop.Completions;
+import java.util.Optional;
+
+/** The reads and writes of updates in causal and last-write-wins keyspaces. Event loop only. */
+public record QuorumUpdates(
+        OperationSteps steps, RecordFormat versioning, ClientReads reads, ClientWrites writes, Discards discards)
+        implements UpdateStore {
+
+    private static final byte[] NO_CONTEXT = new byte[0];
+
+    @Override
+    public void read(
+            KeyspaceState keyspace, UpdateRequest request, Optional<byte[]> unseen, Completion<Basis> completion) {
+        Caller caller = request.caller();
+        ReadOptions options = request.read();
+        Floor floor = unseen.map(versioning::floor).orElse(Floor.NONE);
+        steps.run(
+                caller,
+                Operation.GET,
+                0,
+                options.timeoutMillis(),
+                (leftMillis, done) -> {
+                    boolean needsValue = caller.awaitsRestore();
+                    Completion<Basis> found = Completions.then(done, basis -> {
+                        if ((needsValue || caller.awaitsRestore())
+                                && !(basis.read().result() instanceof ReadResult.Found)) {
+                            done.onFailure(caller.restoreRefusal());
+                        } else {
+                            done.onResult(basis);
+                        }
+                    });
+                    GetCommand command =
+                            new GetCommand(Token.of(request.key()), request.key(), options, leftMillis).after(floor);
+                    Arrivals.whenArrived(
+                            steps.node(),
+                            keyspace,
+                            options.session(),
+                            leftMillis,
+                            done,
+                            left -> reads.getBasis(keyspace, command, left, found));
+                },
+                completion);
+    }
+
+    @Override
+    public void write(
+            KeyspaceState keyspace,
+            UpdateRequest request,
+            Basis basis,
+            Successor next,
+            Completion<WriteResult> completion) {
+        NodeContext node = steps.node();
+        PutRequest put = putOf(keyspace, request, basis, next);
+        Completion<WriteResult> written = Completions.then(completion, result -> {
+            basis.record()
+                    .filter(versioning::hasPassedOver)
+                    .ifPresent(record -> discards.tellRemoved(
+                            keyspace.name(),
+                            request.key(),
+                            versioning.view(record).siblings(),
+                            node.time().millis()));
+            completion.onResult(result);
+        });
+        Operation kind = next.value().isPresent() ? Operation.PUT : Operation.DELETE;
+        steps.run(
+                request.caller(),
+                kind,
+                put.bytes(),
+                put.options().timeoutMillis(),
+                (leftMillis, done) -> Arrivals.whenArrived(
+                        node,
+                        keyspace,
+                        put.options().session(),
+                        leftMillis,
+                        done,
+                        left -> writes.put(keyspace, put, next.lifetime(), () -> false, left, done)),
+                written);
+    }
+
+    /** Below feature level 5 no owner orders updates, so concurrent ones of different nodes leave siblings. */
+    private PutRequest putOf(KeyspaceState keyspace, UpdateRequest request, Basis basis, Successor next) {
+        boolean isOrdered = keyspace.settings().mode() == KeyspaceMode.CAUSAL
+                && steps.node().ring().hasRanks();
+        WriteIntent ordered = next.hasTurn() ? WriteIntent.UPDATE_IN_TURN : WriteIntent.UPDATE;
+        return new PutRequest(
+                Token.of(request.key()),
+                request.key(),
+                next.value(),
+                isOrdered
+                        ? new Replacement(
+                                ordered, basis.record().map(versioning::basisOf).orElse(NO_CONTEXT), next.turnMillis())
+                        : new Replacement(
+                                WriteIntent.REPLACE,
+                                basis.read().result().context().toBytes()),
+                request.write(),
+                0,
+                Optional.empty());
+    }
+}

@@ -1,0 +1,85 @@
+package io.annulus.replication.replica;
+
+import io.annulus.api.cluster.NodeId;
+import io.annulus.api.message.Verb;
+import io.annulus.api.ring.Token;
+import io.annulus.api.runtime.Completion;
+import io.annulus.replication.context.NodeContext;
+import io.annulus.replication.context.Placement;
+import io.annulus.replication.context.Routes;
+import io.annulus.replication.hint.HintStore;
+import io.annulus.spi.version.RecordFormat;
+import io.annulus.spi.write.Hinted;
+import io.annulus.support.loop.Steps;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** Shows reads the writes that this node holds for other owners, before hinted handoff has delivered them. Owned by the event loop. */
+public record HintedRecords(NodeContext node, LocalReplica local, HintStore hints, RecordFormat versioning) {
+
+    public void register(Routes routes) {
+        routes.on(
+                Verb.HINTED_REQUEST,
+                Hinted.Request.class,
+                (from, request) -> answer(request, reply -> node.send(from.endpoint(), reply)));
+    }
+
+    /** Gives no reply while this node cannot judge its hints, so that the reader asks again. */
+    public void answer(Hinted.Request request, Consumer<Hinted.Reply> receiver) {
+        if (local.isChecking() || node.ring().epoch() == 0) {
+            return;
+        }
+        List<NodeId> owed = List.copyOf(hints.owners());
+        Token token = Token.of(request.key());
+        List<byte[]> found = new ArrayList<>();
+        Steps lookups = new Steps();
+        node.keyspaces()
+                .findOnWire(request.keyspace())
+                .ifPresent(keyspace -> node.ring().placeAgain(keyspace, token).ifPresent(placement -> {
+                    owed.stream()
+                            .filter(owner -> mayConcern(owner, placement))
+                            .forEach(owner -> readHint(owner, request, found, lookups.add()));
+                    if (placement.isReader(node.self())) {
+                        Runnable ended = lookups.add();
+                        local.read(keyspace, token, request.key(), false, false, request.ringEpoch(), answer -> {
+                            answer.record().filter(local::isSound).ifPresent(found::add);
+                            ended.run();
+                        });
+                    }
+                }));
+        lookups.then(() -> receiver.accept(new Hinted.Reply(
+                request.requestId(),
+                owed,
+                found.stream().reduce(versioning::join).orElse(new byte[0]))));
+    }
+
+    /** The hints of a former member go to the key's present owners. */
+    private boolean mayConcern(NodeId owner, Placement placement) {
+        return placement.replicas().takesWrites(owner)
+                || node.ring().members().stream()
+                        .noneMatch(member -> member.node().equals(owner));
+    }
+
+    /** An unreadable hint is left to the replay, which counts it as dropped. */
+    private void readHint(NodeId owner, Hinted.Request request, List<byte[]> found, Runnable ended) {
+        hints.read(
+                owner,
+                request.keyspace(),
+                request.key(),
+                Completion.of(
+                        hint -> {
+                            hint.filter(this::mayShow).ifPresent(found::add);
+                            ended.run();
+                        },
+                        unreadable -> ended.run()));
+    }
+
+    /** An old value may have been deleted and purged, which only its delivery checks. */
+    private boolean mayShow(byte[] hint) {
+        return local.isSound(hint)
+                && !local.hasSuspects(hint)
+                && !local.isOutdated()
+                && !local.directory().hasMissedRestore();
+    }
+}
