@@ -3,6 +3,7 @@ package io.annulus.replication;
 import static io.annulus.replication.Cluster.bytes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.annulus.api.Context;
 import io.annulus.api.KeyspaceMode;
 import io.annulus.api.WriteOptions;
 import io.annulus.api.WriteResult;
@@ -27,7 +28,8 @@ class CausalPutsTest {
         List<CompletionStage<WriteResult>> stages = new ArrayList<>();
         List<String> values = new ArrayList<>();
         for (int i = 0; i < 8; i++) {
-            stages.add(owner.keyspace().put(KEY, bytes("v" + i), WriteOptions.acks(3)));
+            stages.add(owner.keyspace()
+                    .put(KEY, bytes("v" + i), WriteOptions.acks(3).withContext(Context.NONE)));
             values.add("v" + i);
             cluster.runMillis(i % 3);
         }
@@ -42,11 +44,14 @@ class CausalPutsTest {
     @Test
     void anOwnerThatCannotReadItsRecordWritesBesideWhatOthersHold() {
         Cluster cluster = Cluster.of(3, KeyspaceMode.CAUSAL);
-        cluster.await(cluster.owner(KEY, 1).keyspace().put(KEY, bytes("a"), WriteOptions.acks(3)));
+        cluster.await(cluster.owner(KEY, 1)
+                .keyspace()
+                .put(KEY, bytes("a"), WriteOptions.acks(3).withContext(Context.NONE)));
         Host damaged = cluster.owner(KEY, 0);
         damaged.node.disk().corrupt(Token.of(KEY), KEY);
 
-        cluster.await(damaged.keyspace().put(KEY, bytes("b"), WriteOptions.acks(3)));
+        cluster.await(
+                damaged.keyspace().put(KEY, bytes("b"), WriteOptions.acks(3).withContext(Context.NONE)));
         cluster.settle();
 
         assertEquals(Set.of("a", "b"), Set.copyOf(cluster.heldValues(cluster.owner(KEY, 1), KEY)));

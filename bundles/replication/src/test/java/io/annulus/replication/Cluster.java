@@ -6,9 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.annulus.api.Context;
 import io.annulus.api.KeyspaceMode;
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.KeyspaceStorage;
+import io.annulus.api.WriteOptions;
+import io.annulus.api.admin.FeatureLevel;
 import io.annulus.api.cluster.Endpoint;
 import io.annulus.api.cluster.MemberStatus;
 import io.annulus.api.cluster.NodeId;
@@ -45,6 +48,8 @@ final class Cluster {
 
     static final ReplicationConfig CONFIG = config(new LoadConfig(1000, 8 << 20, 50, 5), 10 << 20, 0, 1 << 20, 1 << 20);
 
+    static final WriteOptions BLIND = WriteOptions.replacing(Context.NONE);
+
     static final RecordFormat FORMAT = new RecordVersioning();
 
     final SimulatedWorld world;
@@ -68,6 +73,11 @@ final class Cluster {
 
     /** Nodes of which the first ones own everything. */
     Cluster(long seed, int size, int owning, List<KeyspaceSettings> keyspaces, ReplicationConfig config) {
+        this(seed, size, owning, keyspaces, config, FeatureLevel.FIRST);
+    }
+
+    private Cluster(
+            long seed, int size, int owning, List<KeyspaceSettings> keyspaces, ReplicationConfig config, int level) {
         this.world = new SimulatedWorld(seed);
         this.nodes = world.addNodes(size);
         this.settings = keyspaces.get(0);
@@ -75,7 +85,7 @@ final class Cluster {
         this.members = all.stream()
                 .map(node -> new RingMember(node.node(), node.endpoint(), 1, node.rack(), node.weight()))
                 .toList();
-        TestRing first = new TestRing(1, members.subList(0, owning));
+        TestRing first = new TestRing(1, members.subList(0, owning)).atLevel(level);
         for (SimulatedNode node : nodes) {
             rings.put(node.settings().node(), first);
             AtomicLong counter = new AtomicLong();
@@ -90,6 +100,20 @@ final class Cluster {
 
     static Cluster of(int size, KeyspaceMode mode) {
         return new Cluster(1, size, settings(mode), CONFIG);
+    }
+
+    /** A causal keyspace on a ring at the highest feature level. */
+    static Cluster current(int size) {
+        Cluster cluster =
+                new Cluster(1, size, size, List.of(settings(KeyspaceMode.CAUSAL)), CONFIG, FeatureLevel.highest());
+        cluster.nodes.get(0).run(() -> {
+            TestRing founded = cluster.ringOf(0)
+                    .next()
+                    .agreeing(cluster.host(0).rings.founding.get());
+            cluster.world.after(Duration.ZERO, () -> cluster.adopt(founded));
+        });
+        cluster.runMillis(100);
+        return cluster;
     }
 
     static KeyspaceSettings settings(KeyspaceMode mode) {

@@ -3,11 +3,8 @@ package io.annulus.replication;
 import static io.annulus.replication.Cluster.bytes;
 import static io.annulus.replication.Cluster.text;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.api.Keyspace;
-import io.annulus.api.KeyspaceMode;
 import io.annulus.api.LimitExceededException;
 import io.annulus.api.Merge;
 import io.annulus.api.OutcomeUnknownException;
@@ -22,7 +19,6 @@ import io.annulus.api.WriteResult;
 import io.annulus.api.cluster.MemberStatus;
 import io.annulus.api.message.WriteReply;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -36,7 +32,7 @@ class CombinedUpdatesTest {
 
     private static final byte[] KEY = bytes("key");
 
-    private final Cluster cluster = Cluster.of(3, KeyspaceMode.CAUSAL);
+    private final Cluster cluster = Cluster.current(3);
     private final Host host = cluster.owner(KEY, 0);
     private final Keyspace keyspace = host.keyspace();
     private final List<String> calls = new ArrayList<>();
@@ -99,18 +95,6 @@ class CombinedUpdatesTest {
     }
 
     @Test
-    void everyUpdateOfANewKeyReturnsAContext() {
-        byte[] key = bytes("new");
-        keyspace.update(key, values -> {
-            throw new ArithmeticException("the key stays absent");
-        });
-        List<CompletionStage<WriteResult>> stages =
-                List.of(keyspace.update(key, append("a")), keyspace.update(key, append("b")));
-        stages.forEach(stage -> assertFalse(cluster.await(stage).context().isNone()));
-        assertEquals("ab", text(cluster.await(keyspace.get(key)).values().get(0)));
-    }
-
-    @Test
     void updatesWithOtherOptionsKeepTheirOwnReceipts() {
         updates("ab");
         CompletionStage<WriteResult> all =
@@ -122,11 +106,8 @@ class CombinedUpdatesTest {
     }
 
     @Test
-    void updatesWithASessionAnAtomicReadOrAShortTimeoutHaveTheirOwnWrites() {
-        for (ReadOptions read : List.of(
-                ReadOptions.defaults().withSession(Session.begin()),
-                ReadOptions.atomic(),
-                ReadOptions.defaults().withTimeoutMillis(100))) {
+    void updatesWithASessionOrAnAtomicReadHaveTheirOwnWrites() {
+        for (ReadOptions read : List.of(ReadOptions.defaults().withSession(Session.begin()), ReadOptions.atomic())) {
             List<CompletionStage<WriteResult>> stages = Stream.of("a", "b", "c")
                     .map(letter -> keyspace.update(KEY, append(letter), read, WriteOptions.defaults()))
                     .toList();
@@ -161,25 +142,10 @@ class CombinedUpdatesTest {
             return append("c").apply(values);
         });
         keyspace.update(KEY, values -> Optional.of(bytes("-d")));
-        cluster.await(rejectsB);
-        assertEquals(List.of("-ab", "-d"), inputs);
-        assertEquals(List.of("-cd"), values());
-    }
-
-    @Test
-    void aDeleteDoesNotFailBecauseTheNextValueIsOneSiblingTooMany() {
-        keyspace.update(KEY, values -> Optional.empty());
-        CompletionStage<WriteResult> delete = keyspace.update(KEY, values -> {
-            for (int i = 0; calls.isEmpty() && i < cluster.settings.maxSiblings(); i++) {
-                keyspace.put(KEY, bytes("x"));
-            }
-            calls.add("delete");
-            return Optional.empty();
-        });
-        updates("c");
-        cluster.await(delete);
-        assertEquals(List.of("delete", "c"), calls.subList(0, 2));
+        cluster.failure(ArithmeticException.class, rejectsB);
         cluster.settle();
+        assertEquals(List.of("-ab", "-ab"), inputs);
+        assertEquals(List.of("-d"), values());
     }
 
     @Test
@@ -214,21 +180,6 @@ class CombinedUpdatesTest {
     }
 
     @Test
-    void combinedUpdatesRepeatAtMostFourTimesWhileThereAreSiblings() {
-        updates("a");
-        CompletionStage<WriteResult> disturbed = keyspace.update(KEY, values -> {
-            keyspace.put(KEY, bytes("x"));
-            return append("b").apply(values);
-        });
-        CompletionStage<WriteResult> other = updates("c").get(0);
-        assertTrue(cluster.await(disturbed).siblings() > 1);
-        cluster.await(other);
-        assertEquals(4, Collections.frequency(calls, "b"));
-        assertEquals(4, Collections.frequency(calls, "c"));
-        cluster.settle();
-    }
-
-    @Test
     void closingTheNodeFailsTheUpdatesAroundARunningFunction() {
         List<CompletionStage<WriteResult>> stages =
                 new ArrayList<>(updates("ab").subList(1, 2));
@@ -246,38 +197,49 @@ class CombinedUpdatesTest {
     }
 
     @Test
-    void anUpdateDoesNotWaitLongForAStalledOne() {
-        cluster.world.network().deliverOnly((from, message) -> !(message instanceof WriteReply));
-        CompletionStage<WriteResult> stalled = updates("ab").get(0);
-        cluster.runMillis(90);
-        assertEquals(List.of("a"), calls);
-        cluster.runMillis(60);
-        assertEquals(List.of("a", "b"), calls);
-        assertFalse(stalled.toCompletableFuture().isDone());
+    void anUpdateThatMeetsAnotherWriteIsAppliedToItsValue() {
+        CompletionStage<WriteResult> update = keyspace.update(KEY, values -> {
+            if (calls.isEmpty()) {
+                cluster.await(cluster.owner(KEY, 1).keyspace().put(KEY, bytes("x"), WriteOptions.all()));
+            }
+            return append("a").apply(values);
+        });
+
+        assertEquals(1, cluster.await(update).siblings());
+        assertEquals(List.of("a", "a"), calls);
+        assertEquals(List.of("ax"), values());
+        cluster.settle();
     }
 
     @Test
-    void theUpdatesBehindAStalledOneStayCombined() {
-        cluster.world.network().deliverOnly((from, message) -> !(message instanceof WriteReply));
-        List<CompletionStage<WriteResult>> waiting =
-                updates("a" + "b".repeat(200)).subList(1, 201);
-        cluster.runMillis(60);
-        cluster.world.network().deliverOnly((from, message) -> true);
-        waiting.forEach(stage -> assertEquals(1, cluster.await(stage).siblings()));
-        assertEquals(List.of("-ab"), values());
+    void aFunctionCanWaitForOtherWritesOfItsKey() {
+        CompletionStage<WriteResult> earlier = updates("ab").get(1);
+        CompletionStage<WriteResult> blocking = keyspace.update(KEY, values -> {
+            if (!calls.contains("c")) {
+                cluster.await(earlier);
+                cluster.await(updates("d").get(0));
+            }
+            return append("c").apply(values);
+        });
+
+        cluster.await(blocking);
+
+        assertEquals(List.of("-abcd"), values());
+        cluster.settle();
     }
 
     @Test
-    void slowReplicasDoNotScatterTheWaitingUpdates() {
-        cluster.world.network().deliverOnly((from, message) -> !(message instanceof WriteReply));
-        updates("ab");
-        cluster.runMillis(150);
-        updates("cd");
+    void putsAndUpdatesApplyInTheOrderOfTheirCalls() {
+        updates("a");
+        keyspace.put(KEY, bytes("x"));
+        updates("b");
+        keyspace.put(KEY, bytes("y"));
+        keyspace.delete(KEY);
 
-        cluster.runMillis(400);
-        assertEquals(List.of("a", "b"), calls);
-        cluster.runMillis(250);
-        assertTrue(calls.containsAll(List.of("c", "d")), calls.toString());
+        cluster.await(updates("cd").get(1));
+
+        assertEquals(List.of("cd"), values());
+        cluster.settle();
     }
 
     @Test
@@ -287,10 +249,7 @@ class CombinedUpdatesTest {
             stages.add(cluster.host(i % 3).keyspace().update(KEY, append(Character.toString('a' + i))));
         }
         stages.forEach(cluster::await);
-        String all = String.join("", values());
-        for (char letter = 'a'; letter <= 'z'; letter++) {
-            assertTrue(all.indexOf(letter) >= 0, all);
-        }
+        assertEquals(List.of("-abcdefghijklmnopqrstuvwxyz"), values());
         cluster.settle();
     }
 

@@ -6,8 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.api.Context;
 import io.annulus.api.Keyspace;
-import io.annulus.api.KeyspaceMode;
-import io.annulus.api.LimitExceededException;
+import io.annulus.api.OverloadedException;
 import io.annulus.api.WriteOptions;
 import io.annulus.api.WriteResult;
 import io.annulus.simulator.workload.HotKeyCallers;
@@ -25,7 +24,7 @@ class ContentionTest {
     private static final byte[] KEY = bytes("key");
     private static final int NODES = 24;
 
-    private final Cluster cluster = Cluster.of(NODES, KeyspaceMode.CAUSAL);
+    private final Cluster cluster = Cluster.current(NODES);
     private final Host host = cluster.owner(KEY, 0);
     private final Keyspace keyspace = host.keyspace();
     private final AtomicInteger calls = new AtomicInteger();
@@ -41,34 +40,32 @@ class ContentionTest {
     }
 
     @Test
-    void anUpdateThatIsAlwaysCrowdedOutFailsAfterItsTimeout() {
+    void anUpdateThatAlwaysComesSecondFailsAfterItsTimeout() {
+        Keyspace rival = cluster.owner(KEY, 1).keyspace();
         long start = cluster.world.nanos();
 
-        cluster.failure(LimitExceededException.class, keyspace.update(KEY, values -> {
-            keyspace.put(KEY, bytes("x"), WriteOptions.replacing(storedContext()));
-            IntStream.range(1, cluster.settings.maxSiblings()).forEach(i -> keyspace.put(KEY, bytes("x")));
+        cluster.failure(OverloadedException.class, keyspace.update(KEY, values -> {
+            cluster.await(rival.put(KEY, bytes("x"), WriteOptions.all().withContext(storedContext())));
             return Optional.of(bytes("a"));
         }));
 
-        assertEquals(1_100, (cluster.world.nanos() - start) / 1e6, 100);
+        assertEquals(1_000, (cluster.world.nanos() - start) / 1e6, 100);
+        assertEquals(List.of("x"), cluster.heldValues(host, KEY));
         cluster.settle();
     }
 
     @Test
-    void anUpdateWhoseLastTryIsDiscardedRunsOnceMore() {
-        cluster.await(keyspace.put(KEY, bytes("-")));
-        keyspace.update(KEY, values -> Optional.of(bytes("first")));
-        keyspace.update(KEY, this::disturb);
-        CompletionStage<WriteResult> update = keyspace.update(KEY, values -> {
-            if (calls.incrementAndGet() == 4) {
-                throw new ArithmeticException("on a value that was not stored");
-            }
-            return Optional.of(bytes("try" + calls));
-        });
+    void aStreamOfPutsDoesNotStarveAnUpdate() {
+        Keyspace rival = cluster.owner(KEY, 1).keyspace();
 
-        cluster.await(update);
-        cluster.settle();
-        assertEquals(List.of("try5"), cluster.heldValues(host, KEY));
+        cluster.await(keyspace.update(KEY, values -> {
+            calls.incrementAndGet();
+            cluster.await(rival.put(KEY, bytes("x" + calls), WriteOptions.all()));
+            return Optional.of(bytes("a"));
+        }));
+
+        assertEquals(2, calls.get());
+        assertEquals("x2", Cluster.text(cluster.await(keyspace.get(KEY)).value().orElseThrow()));
     }
 
     @Test

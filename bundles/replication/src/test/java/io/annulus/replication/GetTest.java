@@ -234,7 +234,7 @@ final class GetTest {
         assertTrue(again.receipt().ageMillis() > 0 && again.receipt().ageMillis() <= 500, again.receipt()::toString);
         cluster.runMillis(500);
         ReadResult later = cluster.await(keyspace.get(KEY, bounded));
-        assertEquals(List.of("a", "b"), values(later));
+        assertEquals(List.of("b"), values(later));
         assertEquals(0, later.receipt().ageMillis());
         cluster.settle();
     }
@@ -359,7 +359,7 @@ final class GetTest {
         Host host = cluster.owner(KEY, 0);
         cluster.world.network().deliverOnly((from, message) -> !(message instanceof WriteRequest));
         for (int i = 0; i < 6; i++) {
-            assertEquals(List.of("a"), values(cluster.await(host.keyspace().get(KEY))));
+            assertEquals(List.of("a"), values(cluster.await(host.keyspace().get(KEY, ReadOptions.quorum()))));
         }
         assertEquals(2, host.path().node.underway());
         assertTrue(host.path().reads.failedRepairs() >= 4);

@@ -201,7 +201,9 @@ class LocalReadsTest {
         cluster.runMillis(60);
         throughLoop(keyspace, ReadOptions.one());
         cluster.runMillis(2);
-        cluster.await(cluster.owner(KEY, 1).keyspace().put(KEY, bytes("b"), WriteOptions.all()));
+        cluster.await(cluster.owner(KEY, 1)
+                .keyspace()
+                .put(KEY, bytes("b"), WriteOptions.all().withContext(Context.NONE)));
         throughLoop(keyspace, ReadOptions.one());
         assertEquals(2, atOnce(keyspace, ReadOptions.one()).values().size());
     }
@@ -214,7 +216,10 @@ class LocalReadsTest {
         cluster.world.network().deliverOnly((from, message) -> !(message instanceof WriteRequest));
         cluster.await(cluster.owner(KEY, 1)
                 .keyspace()
-                .put(KEY, bytes("b"), WriteOptions.acks(1).withSession(session)));
+                .put(
+                        KEY,
+                        bytes("b"),
+                        WriteOptions.acks(1).withContext(Context.NONE).withSession(session)));
         cluster.await(get(keyspace, ReadOptions.one()));
         assertEquals(1, atOnce(keyspace, ReadOptions.one()).values().size());
         assertEquals(

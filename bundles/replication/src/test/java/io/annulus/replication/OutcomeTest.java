@@ -221,7 +221,7 @@ final class OutcomeTest {
         cluster.failure(OutcomeUnknownException.class, put(first));
         cluster.world.network().deliverOnly((from, message) -> true);
         cluster.runMillis(100);
-        cluster.await(first.keyspace().put(KEY, bytes("b")));
+        cluster.await(first.keyspace().put(KEY, bytes("b"), Cluster.BLIND));
         assertEquals(0, second.path().intake.barred());
         assertEquals(WriteFate.APPLIED, outcome(stranger));
         assertEquals(2, read(second).size());

@@ -181,7 +181,7 @@ class PurgeDuringJobsTest extends PurgeFixture {
                 WriteRequest.class,
                 (peer, request) ->
                         new WriteReply(request.requestId(), ReplicaStatus.WRONG_EPOCH, Durability.MEMORY, false));
-        node.replication.annulus().keyspace("ks").orElseThrow().put(KEY, KEY);
+        node.replication.annulus().keyspace("ks").orElseThrow().put(KEY, KEY, Cluster.BLIND);
         node.run(10);
         node.ring(TestRing::switched);
         node.run(10);

@@ -248,9 +248,9 @@ final class PutTest {
         Cluster cluster = Cluster.of(3, KeyspaceMode.CAUSAL);
         Host fenced = cluster.owner(KEY, 0);
         fenced.node.disk().setFailsSync(true);
-        cluster.await(fenced.keyspace().put(KEY, bytes("a")));
+        cluster.await(fenced.keyspace().put(KEY, bytes("a"), Cluster.BLIND));
         cluster.runMillis(100);
-        WriteResult second = cluster.await(fenced.keyspace().put(KEY, bytes("b")));
+        WriteResult second = cluster.await(fenced.keyspace().put(KEY, bytes("b"), Cluster.BLIND));
         assertEquals(1, fenced.messenger.sent(CoordinateRequest.class).size());
         assertEquals(
                 cluster.owner(KEY, 1).node.storage().identity().origin(),
@@ -367,8 +367,8 @@ final class PutTest {
         Host owner = cluster.owner(KEY, 0);
         cluster.world.network().isolate(outsider.node);
         cluster.world.network().isolate(owner.node);
-        CompletionStage<WriteResult> forwarded = outsider.keyspace().put(KEY, bytes("a"));
-        CompletionStage<WriteResult> written = owner.keyspace().put(KEY, bytes("b"));
+        CompletionStage<WriteResult> forwarded = outsider.keyspace().put(KEY, bytes("a"), Cluster.BLIND);
+        CompletionStage<WriteResult> written = owner.keyspace().put(KEY, bytes("b"), Cluster.BLIND);
         CompletionStage<ReadResult> read = outsider.keyspace().get(KEY, ReadOptions.all());
         cluster.runMillis(10);
         CompletionStage<WriteResult> waiting = owner.keyspace().put(bytes("other"), bytes("b"));
@@ -381,7 +381,7 @@ final class PutTest {
         cluster.failure(StoreClosedException.class, waiting);
         assertTrue(cluster.world.nanos() - before < 10_000_000);
         assertTrue(owner.isQuiet() && outsider.isQuiet());
-        cluster.failure(StoreClosedException.class, owner.keyspace().put(KEY, bytes("c")));
+        cluster.failure(StoreClosedException.class, owner.keyspace().put(KEY, bytes("c"), Cluster.BLIND));
     }
 
     @Test

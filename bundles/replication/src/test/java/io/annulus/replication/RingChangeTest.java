@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.api.AnnulusException.Effect;
+import io.annulus.api.Context;
 import io.annulus.api.Guarantee;
 import io.annulus.api.KeyspaceMode;
 import io.annulus.api.OutcomeUnknownException;
@@ -93,7 +94,9 @@ final class RingChangeTest {
     @Test
     void ownCopyThatIsDurableAfterTheChangeDoesNotCountUnderTheOldRing() {
         cluster.host(0).node.disk().set(SLOW_SYNC);
-        CompletionStage<WriteResult> write = cluster.host(0).keyspace().put(KEY, bytes("a"), WriteOptions.acks(1));
+        CompletionStage<WriteResult> write = cluster.host(0)
+                .keyspace()
+                .put(KEY, bytes("a"), WriteOptions.acks(1).withContext(Context.NONE));
         cluster.world.network().deliverOnly((from, message) -> false);
         cluster.runMillis(10);
         cluster.adopt(0, copying);

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.api.AnnulusException.Effect;
+import io.annulus.api.Context;
 import io.annulus.api.GuaranteeNotMetException;
 import io.annulus.api.KeyspaceMode;
 import io.annulus.api.ReadOptions;
@@ -75,8 +76,10 @@ final class SessionTest {
     @Test
     void secondPutHoldsTheFirstAndReplacesNothingUnseen() {
         Cluster cluster = apart(KeyspaceMode.CAUSAL);
-        cluster.await(cluster.owner(KEY, 1).keyspace().put(KEY, bytes("a"), writing()));
-        WriteResult second = cluster.await(cluster.owner(KEY, 0).keyspace().put(KEY, bytes("b"), writing()));
+        cluster.await(
+                cluster.owner(KEY, 1).keyspace().put(KEY, bytes("a"), writing().withContext(Context.NONE)));
+        WriteResult second = cluster.await(
+                cluster.owner(KEY, 0).keyspace().put(KEY, bytes("b"), writing().withContext(Context.NONE)));
         assertEquals(2, second.siblings());
         assertEquals(List.of("a", "b"), cluster.heldValues(cluster.owner(KEY, 0), KEY));
     }
@@ -95,11 +98,14 @@ final class SessionTest {
     void forwardedPutComesAfterWhatWasSeen() {
         Cluster cluster = Cluster.of(5, KeyspaceMode.CAUSAL);
         cluster.world.network().deliverOnly((from, message) -> !(message instanceof WriteRequest));
-        cluster.await(cluster.owner(KEY, 1).keyspace().put(KEY, bytes("a"), writing()));
+        cluster.await(
+                cluster.owner(KEY, 1).keyspace().put(KEY, bytes("a"), writing().withContext(Context.NONE)));
         cluster.believe(cluster.owner(KEY, 0), MemberStatus.SUSPECT);
         assertEquals(
                 2,
-                cluster.await(cluster.owner(KEY, 4).keyspace().put(KEY, bytes("b"), writing()))
+                cluster.await(cluster.owner(KEY, 4)
+                                .keyspace()
+                                .put(KEY, bytes("b"), writing().withContext(Context.NONE)))
                         .siblings());
         assertEquals(
                 List.of("a", "b"),

@@ -22,10 +22,10 @@ final class SiblingLimitTest {
                 new KeyspaceSettings("ks", KeyspaceMode.CAUSAL, 3, 2, 2, false, 1_000, 100, 2, KeyspaceStorage.DEFAULT);
         Cluster cluster = new Cluster(1, 3, settings, Cluster.CONFIG);
         Host coordinator = cluster.owner(KEY, 0);
-        cluster.await(coordinator.keyspace().put(KEY, bytes("a")));
-        Context seen =
-                cluster.await(coordinator.keyspace().put(KEY, bytes("b"))).context();
-        cluster.failure(LimitExceededException.class, coordinator.keyspace().put(KEY, bytes("c")));
+        cluster.await(coordinator.keyspace().put(KEY, bytes("a"), Cluster.BLIND));
+        Context seen = cluster.await(coordinator.keyspace().put(KEY, bytes("b"), Cluster.BLIND))
+                .context();
+        cluster.failure(LimitExceededException.class, coordinator.keyspace().put(KEY, bytes("c"), Cluster.BLIND));
         assertEquals(
                 1,
                 cluster.await(coordinator.keyspace().put(KEY, bytes("d"), WriteOptions.replacing(seen)))
@@ -69,9 +69,9 @@ final class SiblingLimitTest {
                 "ks", KeyspaceMode.CAUSAL, 3, 2, 2, false, 1_000, 4 << 20, 64, KeyspaceStorage.DEFAULT);
         Cluster cluster = new Cluster(1, 3, settings, Cluster.CONFIG);
         Host coordinator = cluster.owner(KEY, 0);
-        Context seen =
-                cluster.await(coordinator.keyspace().put(KEY, new byte[large])).context();
-        cluster.failure(LimitExceededException.class, coordinator.keyspace().put(KEY, new byte[2_000]));
+        Context seen = cluster.await(coordinator.keyspace().put(KEY, new byte[large], Cluster.BLIND))
+                .context();
+        cluster.failure(LimitExceededException.class, coordinator.keyspace().put(KEY, new byte[2_000], Cluster.BLIND));
         assertEquals(
                 1,
                 cluster.await(coordinator.keyspace().put(KEY, new byte[4 << 20], WriteOptions.replacing(seen)))

@@ -3,6 +3,7 @@ package io.annulus.replication;
 import static io.annulus.replication.Cluster.bytes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.annulus.api.Context;
 import io.annulus.api.Guarantee;
 import io.annulus.api.KeyspaceMode;
 import io.annulus.api.NodeReport;
@@ -114,12 +115,12 @@ final class StandInTest {
                     .membership
                     .believe(cluster.owner(KEY, i).node.settings().node(), MemberStatus.DOWN);
         }
-        WriteOptions sloppy = WriteOptions.acks(2).withSloppy(true);
+        WriteOptions sloppy = WriteOptions.acks(2).withSloppy(true).withContext(Context.NONE);
         CompletionStage<WriteResult> ours = outsider.keyspace().put(KEY, bytes("stand-in 1"), sloppy);
-        cluster.await(owner.keyspace().put(KEY, bytes("owner 1")));
+        cluster.await(owner.keyspace().put(KEY, bytes("owner 1"), Cluster.BLIND));
         assertEquals(Guarantee.SLOPPY, cluster.await(ours).receipt().guarantee());
         cluster.await(outsider.keyspace().put(KEY, bytes("stand-in 2"), sloppy));
-        cluster.await(owner.keyspace().put(KEY, bytes("owner 2")));
+        cluster.await(owner.keyspace().put(KEY, bytes("owner 2"), Cluster.BLIND));
         cluster.believe(owner, MemberStatus.UP);
         cluster.believe(cluster.owner(KEY, 1), MemberStatus.UP);
         cluster.believe(cluster.owner(KEY, 2), MemberStatus.UP);

@@ -15,7 +15,6 @@ import io.annulus.api.KeyspaceMode;
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.KeyspaceStorage;
 import io.annulus.api.LimitExceededException;
-import io.annulus.api.OutcomeUnknownException;
 import io.annulus.api.OverloadedException;
 import io.annulus.api.ReadOptions;
 import io.annulus.api.ReadResult;
@@ -27,7 +26,6 @@ import io.annulus.api.cluster.MemberStatus;
 import io.annulus.api.ring.RingState.Standing;
 import io.annulus.api.storage.Compression;
 import io.annulus.api.storage.Durability;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -60,7 +58,6 @@ final class StoreKeyspaceTest {
                 "W = 4 exceeds the replication factor N = 3 of keyspace 'ks'. Request 1 to 3",
                 () -> put(WriteOptions.acks(4)));
         refused("malformed", () -> put(WriteOptions.replacing(Context.of(new byte[] {9, 9}))));
-        refused("Read the key and pass the context", () -> keyspace.delete(KEY, WriteOptions.defaults()));
         Context seen = cluster.await(put(WriteOptions.defaults())).context();
         refused(
                 "specify 5 ms. Remove the TTL",
@@ -97,25 +94,11 @@ final class StoreKeyspaceTest {
 
     @Test
     void updateMergesSiblings() {
-        cluster.await(keyspace.put(KEY, bytes("a")));
-        cluster.await(keyspace.put(KEY, bytes("b")));
+        cluster.await(keyspace.put(KEY, bytes("a"), Cluster.BLIND));
+        cluster.await(keyspace.put(KEY, bytes("b"), Cluster.BLIND));
         WriteResult result = cluster.await(keyspace.update(KEY, values -> Optional.of(joined(values))));
         assertEquals(1, result.siblings());
         assertEquals(List.of("ab"), cluster.heldValues(cluster.owner(KEY, 0), KEY));
-        cluster.settle();
-    }
-
-    @Test
-    void updateRepeatsWhileAnotherWritesAndGivesUpAfterFour() {
-        List<String> merged = new ArrayList<>();
-        WriteResult result = cluster.await(keyspace.update(KEY, values -> {
-            merged.add(text(joined(values)));
-            keyspace.put(KEY, bytes("x"));
-            return Optional.of(bytes("m"));
-        }));
-        assertEquals(4, merged.size());
-        assertEquals("", merged.get(0));
-        assertEquals(2, result.siblings());
         cluster.settle();
     }
 
@@ -140,24 +123,6 @@ final class StoreKeyspaceTest {
         cluster.failure(ArithmeticException.class, keyspace.update(KEY, values -> {
             throw new ArithmeticException("the consumer's own");
         }));
-        cluster.settle();
-    }
-
-    @Test
-    void updateThatWroteOnceIsNotSaidToBeNotApplied() {
-        List<String> merged = new ArrayList<>();
-        cluster.failure(OutcomeUnknownException.class, keyspace.update(KEY, values -> {
-            merged.add(text(joined(values)));
-            if (merged.size() == 1) {
-                keyspace.put(KEY, bytes("x"));
-            } else {
-                cluster.believe(cluster.owner(KEY, 1), MemberStatus.DOWN);
-                cluster.believe(cluster.owner(KEY, 2), MemberStatus.DOWN);
-            }
-            return Optional.of(bytes("m"));
-        }));
-        assertEquals(2, merged.size());
-        assertTrue(cluster.heldValues(cluster.owner(KEY, 0), KEY).contains("m"));
         cluster.settle();
     }
 

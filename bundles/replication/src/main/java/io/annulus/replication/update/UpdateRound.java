@@ -7,6 +7,7 @@ import io.annulus.api.Receipt;
 import io.annulus.api.StoreClosedException;
 import io.annulus.api.WriteResult;
 import io.annulus.api.runtime.Completion;
+import io.annulus.replication.context.Contention;
 import io.annulus.replication.context.KeyspaceState;
 import io.annulus.replication.context.Lifetime;
 import io.annulus.replication.context.NodeContext;
@@ -160,6 +161,8 @@ final class UpdateRound extends Underway {
     private void onWriteFailed(FunctionChain.Result result, Throwable cause) {
         if (cause instanceof StaleUpdateException stale) {
             unseen = Optional.of(stale.outline());
+            repeat(result);
+        } else if (Contention.isRefusal(cause)) {
             repeat(result);
         } else if (result.applied().size() > 1
                 && cause instanceof AnnulusException known

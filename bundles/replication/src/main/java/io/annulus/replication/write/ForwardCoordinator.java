@@ -62,6 +62,9 @@ final class ForwardCoordinator extends Underway {
     /** Subtracted from the forwarded deadline, so that the owner can still report a missed quorum. */
     private static final long MOST_ANSWER_MILLIS = 100;
 
+    /** An owner that stops is marked down while it still answers. */
+    private static final long FAREWELL_MILLIS = 500;
+
     private final NodeContext node;
     private final Reads reads;
     private final Put put;
@@ -187,6 +190,22 @@ final class ForwardCoordinator extends Underway {
         if (state == State.PAUSED) {
             decideAnew();
         }
+    }
+
+    /** An update holds up the key's other writes, so it does not wait out its timeout for an owner that has failed. */
+    @Override
+    public void memberDown() {
+        if (command.intent().isUpdate() && state == State.ASKING && isAskedDown()) {
+            node.after(FAREWELL_MILLIS, () -> {
+                if (isAskedDown()) {
+                    giveUp("The owner is marked down");
+                }
+            });
+        }
+    }
+
+    private boolean isAskedDown() {
+        return asked.isPresent() && !node.isReachable(asked.get());
     }
 
     private void onReply(Message message) {
