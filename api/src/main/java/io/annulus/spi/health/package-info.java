@@ -3,7 +3,7 @@
  *
  * <p>Nothing here waits for the event loop or for a callback thread, so health is still reported when either is stuck.
  */
-@Version("0.3.0")
+@Version("0.4.0")
 package io.annulus.spi.health;
 
 import org.osgi.annotation.versioning.Version;
