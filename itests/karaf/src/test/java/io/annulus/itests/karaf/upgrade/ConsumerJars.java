@@ -41,6 +41,7 @@ public final class ConsumerJars {
                         "LoadBundle",
                         "Load",
                         "Load$Source",
+                        "PlainCalls",
                         "Ledger",
                         "Ledger$Kind",
                         "Ledger$Entry"));

@@ -22,9 +22,15 @@ final class Ledger {
         EXPIRED,
         /** An increment of the shared counter was acknowledged. */
         INCREMENT,
+        /** A put, delete or update of an existing key begins; the detail is the key. */
+        CHANGING,
+        /** It was acknowledged; the detail is the key, "=" and the value, which is empty after a delete. */
+        CHANGED,
+        /** An update of a key that all nodes share was acknowledged; the detail is the key. */
+        UPDATED,
         /** A quorum read returned a value that was acknowledged on some node. */
         READ,
-        /** A quorum read missed an acknowledged value, or returned an expired one. */
+        /** A read missed an acknowledged write, or returned an expired value. */
         LOST,
         /** An operation failed. */
         FAILED,
@@ -52,13 +58,16 @@ final class Ledger {
 
     /** The entries of a kind, without a line that is being written. */
     List<Entry> entries(Kind kind) {
+        return entries().stream().filter(entry -> entry.kind() == kind).toList();
+    }
+
+    List<Entry> entries() {
         try {
             String text = Files.exists(file) ? new String(Files.readAllBytes(file), UTF_8) : "";
             return text.substring(0, text.lastIndexOf('\n') + 1)
                     .lines()
                     .map(line -> line.split(" ", 3))
                     .map(words -> new Entry(Long.parseLong(words[0]), Kind.valueOf(words[1]), words[2]))
-                    .filter(entry -> entry.kind() == kind)
                     .toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);

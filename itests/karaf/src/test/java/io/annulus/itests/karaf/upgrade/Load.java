@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
  * A consumer on each node that uses only the released API. It writes new keys, increments one shared counter and reads keys that any
  * node has acknowledged, all at a strict quorum and without retries. Every fourth key goes to the keyspace {@value #LINEARIZABLE},
  * if the node has it. Every third key has a TTL that outlasts the test, and every tenth step also writes a key that must have expired by the end.
- * Files in the shared folder tell it to stop, and to read all back.
+ * Each step also makes {@link PlainCalls}. Files in the shared folder tell it to stop, and to read all back.
  */
 final class Load {
 
@@ -49,6 +49,7 @@ final class Load {
     private final Source linearizable;
     private final Path folder;
     private final Ledger ledger;
+    private final PlainCalls plain;
     private final String prefix;
     private final long pauseMillis;
     private List<String> acknowledged = List.of();
@@ -63,6 +64,7 @@ final class Load {
         this.folder = folder;
         this.ledger = new Ledger(folder, node);
         this.prefix = "node" + node + "-" + System.currentTimeMillis() + "-";
+        this.plain = new PlainCalls(folder, node, prefix);
         this.pauseMillis = pauseMillis;
         this.keyspaces = keyspaces;
         this.linearizable = linearizable;
@@ -117,6 +119,7 @@ final class Load {
             }
             await(keyspace.counter(COUNTER).with(ReadOptions.quorum(), STRICT).increment(1));
             ledger.add(Kind.INCREMENT, "");
+            plain.step(keyspace, step);
         } catch (ExecutionException | TimeoutException e) {
             ledger.add(Kind.FAILED, e.toString());
         }
@@ -131,6 +134,7 @@ final class Load {
                 read(keyspace, expiring.detail(), List.of());
             }
         }
+        plain.check(keyspace);
         ledger.add(Kind.CHECKED, await(keyspace.counter(COUNTER).get()).toString());
     }
 
@@ -167,8 +171,7 @@ final class Load {
                 .toList();
     }
 
-    private static <T> T await(CompletionStage<T> stage)
-            throws InterruptedException, ExecutionException, TimeoutException {
+    static <T> T await(CompletionStage<T> stage) throws InterruptedException, ExecutionException, TimeoutException {
         return stage.toCompletableFuture().get(ANSWER_SECONDS, TimeUnit.SECONDS);
     }
 }

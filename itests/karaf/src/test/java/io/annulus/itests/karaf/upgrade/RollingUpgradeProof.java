@@ -2,6 +2,7 @@ package io.annulus.itests.karaf.upgrade;
 
 import static io.annulus.itests.karaf.upgrade.Load.NODES;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -85,8 +86,10 @@ class RollingUpgradeProof {
         restart(3);
         viewerIsRefused();
         assertEquals(releasedLevel, featureLevel(2));
+        assertTrue(doctorAsksForTheRaise());
         cluster.exec(1, "kv:upgrade --commit");
         awaitLoad();
+        assertFalse(doctorAsksForTheRaise());
         restart(2);
 
         for (int node = 1; node <= NODES; node++) {
@@ -102,6 +105,10 @@ class RollingUpgradeProof {
     private int featureLevel(int node) throws Exception {
         Matcher level = Pattern.compile("\"featureLevel\":(\\d+)").matcher(cluster.exec(node, "kv:status --json"));
         return level.find() ? Integer.parseInt(level.group(1)) : FeatureLevel.FIRST;
+    }
+
+    private boolean doctorAsksForTheRaise() throws Exception {
+        return cluster.attempt(1, "kv:doctor").text().contains("WARNING feature-level");
     }
 
     private void addLinearizableKeyspace(int node) throws Exception {
@@ -121,7 +128,8 @@ class RollingUpgradeProof {
                 switch (releasedLevel) {
                     case FeatureLevel.FIRST -> "annulus";
                     case FeatureLevel.SECOND -> "annulus annulus-regions";
-                    default -> "annulus annulus-regions annulus-resp";
+                    case FeatureLevel.THIRD -> "annulus annulus-regions annulus-resp";
+                    default -> "annulus annulus-regions annulus-resp annulus-lua";
                 };
         away(node, () -> cluster.exec(node, "feature:install --upgrade " + features));
     }
@@ -200,6 +208,8 @@ class RollingUpgradeProof {
         int increments = all(Kind.INCREMENT).size();
         int failed = all(Kind.FAILED).size();
         String result = all(Kind.PUT).size() + " puts, " + increments + " increments, "
+                + all(Kind.CHANGED).size() + " overwrites, deletes and updates, "
+                + all(Kind.UPDATED).size() + " updates of shared keys, "
                 + all(Kind.READ).size() + " reads, " + all(Kind.EXPIRED).size()
                 + " expired keys; failed at nodes that were up: " + unexcused.size()
                 + ", at the node being upgraded: " + (failed - unexcused.size()) + "; lost: "
@@ -213,6 +223,9 @@ class RollingUpgradeProof {
                 "whether the linearizable keyspace was under load");
         assertEquals(List.of(), unexcused);
         assertEquals(List.of(), all(Kind.LOST));
+        assertTrue(
+                all(Kind.UPDATED).stream().anyMatch(update -> update.detail().equals(PlainCalls.EXACT)),
+                "exact updates were checked");
         assertNotEquals(List.of(), all(Kind.EXPIRED), "expired keys were checked");
         for (Entry checked : all(Kind.CHECKED)) {
             long counted = Long.parseLong(checked.detail());
