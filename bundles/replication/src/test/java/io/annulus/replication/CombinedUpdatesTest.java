@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -240,6 +241,17 @@ class CombinedUpdatesTest {
 
         assertEquals(List.of("cd"), values());
         cluster.settle();
+    }
+
+    @Test
+    void anUpdateDoesNotOvertakeAPutThatWaitsForTheWindow() {
+        IntStream.range(0, 500).forEach(i -> keyspace.put(bytes("other" + i), KEY));
+        keyspace.put(KEY, bytes("x"));
+
+        cluster.await(updates("a").get(0));
+        cluster.settle();
+
+        assertEquals(List.of("ax"), values());
     }
 
     @Test

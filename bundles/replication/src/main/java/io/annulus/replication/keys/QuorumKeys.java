@@ -174,13 +174,10 @@ public record QuorumKeys(
         caller.checks().checkLevels(read, key);
         UpdateRequest request = new UpdateRequest(caller, key, read, write, caller.lifetime(write));
         StoreStage<WriteResult> stage = caller.newStage();
-        return caller.run(
-                Operation.PUT,
-                key.length,
-                write.timeoutMillis(),
-                stage,
-                (state, leftMillis, done) -> order.enter(
-                        state, key, new PendingUpdate(updates, narrowed(state, 0), request, merge, stage, done)));
+        return caller.run(Operation.PUT, key.length, write.timeoutMillis(), stage, (state, leftMillis, done) -> {
+            PendingUpdate update = new PendingUpdate(updates, narrowed(state, 0), request, merge, stage, done);
+            updates.steps().afterEarlierWrites(caller, leftMillis, () -> order.enter(state, key, update));
+        });
     }
 
     @Override

@@ -25,6 +25,16 @@ public record OperationSteps(NodeContext node, Operations operations) {
         new Step<>(caller, kind, bytes, caller.orDefault(timeoutMillis), step, done).begin();
     }
 
+    /** Runs a task once the consumer's earlier writes have started, so that it overtakes none that waits for the window. */
+    public void afterEarlierWrites(Caller caller, int leftMillis, Runnable task) {
+        WindowTurn[] turn = new WindowTurn[1];
+        turn[0] = new WindowTurn(node, caller.access().window(), 0, leftMillis * 1_000_000L, () -> {
+            turn[0].end(false);
+            task.run();
+        });
+        turn[0].take(node.now() + leftMillis * 1_000_000L);
+    }
+
     private final class Step<T> implements Completion<T> {
         private final Caller caller;
         private final Operation kind;

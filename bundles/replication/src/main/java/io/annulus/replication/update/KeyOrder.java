@@ -99,6 +99,10 @@ public final class KeyOrder {
 
     /** Starts a call after the earlier ones of its key, perhaps before this method returns. */
     public void enter(KeyspaceState keyspace, byte[] key, Call call) {
+        if (node.isClosed()) {
+            call.refuse(refusal());
+            return;
+        }
         Line line = lines.computeIfAbsent(new RecordKey(keyspace.name(), key), Line::new);
         if (line.waiting.isEmpty() && line.admits(call)) {
             start(line, call);
