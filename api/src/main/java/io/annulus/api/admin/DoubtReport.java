@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The ranges in doubt of a cluster. A range is in doubt when repair could not prove that it restored every acknowledged write.
+ * The ranges in doubt of a cluster. A range is in doubt when it may lack acknowledged writes, after corruption or the loss of several owners.
  *
  * @param ranges the ranges of each member that answered; empty for a member that has none
  * @param unanswered members that are down or did not answer; they may have ranges in doubt

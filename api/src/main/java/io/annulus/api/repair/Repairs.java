@@ -42,9 +42,9 @@ public interface Repairs {
     }
 
     /**
-     * Asks every member of the ring for its ranges in doubt: ranges that repair could not prove complete. They are served, but receipts
-     * that depend on them claim no overlap. The arcs of a linearizable keyspace that lost a majority of their owners are listed for every
-     * member; operations on their keys fail. Completes within a few seconds.
+     * Asks every member of the ring for its ranges in doubt: ranges that repair could not prove complete. Default gets that depend on
+     * them fail, and other receipts claim no overlap. Arcs that lost a write quorum of their owners are listed for every member; in a
+     * linearizable keyspace, all operations on their keys fail. Completes within a few seconds.
      *
      * @throws IllegalStateException when the node has no ring yet, or the cluster is below feature level 2
      */
@@ -54,8 +54,8 @@ public interface Repairs {
 
     /**
      * Accepts, on every member that answers, that acknowledged writes may be missing from the ranges in doubt. Their receipts claim
-     * overlap again. In a linearizable keyspace this needs a majority of the voters; its keys in those ranges may return to earlier
-     * values, and their leases end.
+     * overlap again. Their keys may return to earlier values, and their leases end. After a loss of owners, and in a linearizable
+     * keyspace, this needs a majority of the voters.
      *
      * @param completion takes the ranges that were accepted
      * @throws IllegalStateException as {@link #doubts}

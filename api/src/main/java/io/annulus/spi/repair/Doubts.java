@@ -84,7 +84,7 @@ public final class Doubts {
         String more = ranges.size() > NAMED_RANGES ? "; and " + (ranges.size() - NAMED_RANGES) + " more" : "";
         return Optional.of("Ranges are in doubt: " + named + more
                 + ". Repair found too few intact replicas to prove that no acknowledged write is missing."
-                + " The ranges are served, but receipts do not report OVERLAP."
+                + " Default gets and updates of their keys fail, no receipt reports OVERLAP, and puts and deletes succeed."
                 + " List them with kv:repair --doubts, and accept the possible loss with"
                 + " kv:repair --accept-loss.");
     }

@@ -1,5 +1,6 @@
 package io.annulus.spi.ring;
 
+import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.admin.FeatureLevel;
 import io.annulus.api.ring.Ring;
 
@@ -30,6 +31,13 @@ public final class Definitions {
         return ring.agreed()
                 .get(KEYSPACE + keyspace)
                 .filter(text -> text.split("[ ;]")[VERSION_BOUND_WORD].equals("0"))
+                .isEmpty();
+    }
+
+    /** False only if the keyspace is defined with another mode, which is the first word of a definition. */
+    public static boolean mayBeLinearizable(AgreedValues agreed, String keyspace) {
+        return agreed.get(KEYSPACE + keyspace)
+                .filter(text -> !text.startsWith(KeyspaceSettings.LINEARIZABLE + " "))
                 .isEmpty();
     }
 

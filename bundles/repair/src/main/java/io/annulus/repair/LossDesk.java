@@ -54,10 +54,12 @@ record LossDesk(RepairEnvironment environment, DoubtDesk nodes) {
     List<Problem> problems() {
         LostArcs lost = new LostArcs(environment.agreed());
         return environment.allKeyspaces().stream()
-                .filter(KeyspaceSettings::linearizable)
-                .map(KeyspaceSettings::name)
-                .filter(keyspace -> !lost.of(keyspace).isEmpty())
-                .map(keyspace -> Problem.degraded("doubt", LostArcs.explanation(keyspace)))
+                .filter(keyspace -> !lost.of(keyspace.name()).isEmpty())
+                .filter(keyspace -> keyspace.linearizable() || concernsAllModes())
+                .map(keyspace -> keyspace.linearizable()
+                        ? LostArcs.explanation(keyspace.name())
+                        : LostArcs.explanationOfReads(keyspace.name()))
+                .map(text -> Problem.degraded("doubt", text))
                 .toList();
     }
 
@@ -108,7 +110,8 @@ record LossDesk(RepairEnvironment environment, DoubtDesk nodes) {
             throw new IllegalStateException("The arcs in doubt have just changed. Nothing was accepted. List them with"
                     + " kv:repair --doubts, and retry.");
         }
-        List<KeyspaceRange> all = Stream.concat(lost.stream(), corrupt.stream()).toList();
+        List<KeyspaceRange> all =
+                Stream.concat(decided(lost.stream()).stream(), corrupt.stream()).toList();
         return withLoss(new LostArcs(ring.agreed()).withoutAny(), ring.epoch() + 1, all);
     }
 
@@ -131,7 +134,17 @@ record LossDesk(RepairEnvironment environment, DoubtDesk nodes) {
     }
 
     private List<KeyspaceRange> lost(AgreedValues agreed) {
-        return decided(new LostArcs(agreed).all().stream());
+        List<KeyspaceRange> all = new LostArcs(agreed).all();
+        return concernsAllModes() ? all : decided(all.stream());
+    }
+
+    private boolean concernsAllModes() {
+        return environment
+                .rings()
+                .state()
+                .ring()
+                .filter(LostArcs::concernAllModes)
+                .isPresent();
     }
 
     /** The ranges whose records may be decided by consensus. */

@@ -9,17 +9,18 @@ import io.annulus.spi.consensus.AcceptedLosses;
 import io.annulus.spi.consensus.LeaseBreaks;
 import io.annulus.spi.consensus.LostArcs;
 import io.annulus.spi.ring.AgreedValues;
+import io.annulus.spi.ring.Definitions;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 
 /**
- * Finds the arcs that a movement streams without a majority of their owners, because those were declared dead. A movement waits for enough sources
- * otherwise, so every loss of a majority comes to light here, whether one job declared the owners dead or several. Pure.
+ * Finds the arcs that a movement streams from too few owners, because the others were declared dead. A movement waits for enough sources
+ * otherwise, so every loss of a write quorum comes to light here, whether one job declared the owners dead or several. Pure.
  */
 final class MajorityLoss {
     /** For all keyspaces together, so that the ring stays small enough to be voted on. */
@@ -34,27 +35,48 @@ final class MajorityLoss {
             return RingSteps.switched(ring);
         }
         Placements before = new Placements(ring.layout());
-        Map<Integer, BitSet> byCopies = new TreeMap<>();
+        Map<List<Integer>, BitSet> byQuorum = new HashMap<>();
         int most = Math.max(1, Math.min(LostArcs.MOST_RANGES, MOST_RANGES / Math.max(1, keyspaces.size())));
         AgreedValues agreed = ring.agreed();
         Set<Long> accepted = new WrittenOff(agreed).storeIds();
         for (KeyspaceQuorum keyspace : keyspaces) {
-            BitSet arcs = byCopies.computeIfAbsent(
-                    ring.layout().quorumOf(keyspace).copies(), any -> lostArcs(before, keyspace, dead));
+            ReplicaSet owners = before.setOf(Shares.firstOf(0, ring.layout().arcBits()), keyspace);
+            int holders = fewestHolders(ring, keyspace.keyspace(), owners);
+            BitSet arcs = byQuorum.computeIfAbsent(
+                    List.of(owners.copies(), holders), any -> lostArcs(before, keyspace, dead, holders));
             if (arcs.isEmpty()) {
                 continue;
             }
             List<KeyspaceRange> ranges =
                     ranges(keyspace.keyspace(), arcs, ring.layout().arcBits(), most);
             long epoch = ring.epoch() + 1;
-            agreed = !accepted.isEmpty() && arcs.equals(lostArcs(before, keyspace, accepted))
+            agreed = !accepted.isEmpty() && arcs.equals(lostArcs(before, keyspace, accepted, holders))
                     ? new LeaseBreaks(AcceptedLosses.with(agreed, epoch, ranges)).withBreak(epoch, ranges)
                     : new LostArcs(agreed).with(keyspace.keyspace(), ranges);
         }
         return RingSteps.switched(ring.with(agreed));
     }
 
-    private static BitSet lostArcs(Placements before, KeyspaceQuorum keyspace, Set<Long> dead) {
+    /** Losses that keyspaces of other modes have ignored so far must not fail their reads after an upgrade. */
+    static AgreedValues raised(AgreedValues agreed, int from, int to) {
+        return from < FeatureLevel.FIFTH && to >= FeatureLevel.FIFTH
+                ? new LostArcs(agreed).without(keyspace -> !Definitions.mayBeLinearizable(agreed, keyspace))
+                : agreed;
+    }
+
+    /**
+     * How many owners hold a decision, or a default write. Where R and W do not overlap, the user has accepted that reads miss writes, so it takes
+     * at least a majority to raise a doubt.
+     */
+    private static int fewestHolders(RingValue ring, String keyspace, ReplicaSet owners) {
+        if (ring.level() < FeatureLevel.FIFTH || Definitions.mayBeLinearizable(ring.agreed(), keyspace)) {
+            return owners.majority();
+        }
+        boolean overlap = owners.reads() + owners.writes() > owners.copies();
+        return overlap ? owners.writes() : Math.max(owners.writes(), owners.majority());
+    }
+
+    private static BitSet lostArcs(Placements before, KeyspaceQuorum keyspace, Set<Long> dead, int holders) {
         int bits = before.layout().arcBits();
         BitSet arcs = new BitSet();
         for (int arc = 0; arc < 1 << bits; arc++) {
@@ -62,7 +84,7 @@ final class MajorityLoss {
             long gone = owners.list().owners().stream()
                     .filter(owner -> dead.contains(owner.storeId()))
                     .count();
-            arcs.set(arc, gone >= owners.majority());
+            arcs.set(arc, gone >= holders);
         }
         return arcs;
     }

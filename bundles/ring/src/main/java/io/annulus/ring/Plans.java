@@ -80,7 +80,7 @@ final class Plans {
         if (lost.size() > 1) {
             warnings.add(
                     "a key that had most of its replicas on these " + lost.size()
-                            + " nodes may return to an earlier value; in a linearizable keyspace it is in doubt, and fails until you run kv:repair --accept-loss");
+                            + " nodes may return to an earlier value; it is then in doubt, and its default gets, or all operations in a linearizable keyspace, fail until you run kv:repair --accept-loss after the job");
         }
         takingTheirOwnPlace(changes).forEach(node -> {
             lost.remove(node);

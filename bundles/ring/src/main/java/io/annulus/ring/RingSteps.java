@@ -213,7 +213,8 @@ final class RingSteps {
         if (level <= ring.level()) {
             throw new IllegalStateException("The cluster is already at feature level " + ring.level() + ".");
         }
-        return ring.at(ring.epoch() + 1, level).with(DefinitionSteps.raised(ring, level));
+        return ring.at(ring.epoch() + 1, level)
+                .with(MajorityLoss.raised(DefinitionSteps.raised(ring, level), ring.level(), level));
     }
 
     /** Replaces the agreed values. No data moves, and a running movement goes on. */

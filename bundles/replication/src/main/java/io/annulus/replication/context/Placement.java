@@ -24,15 +24,16 @@ import java.util.Set;
  *
  * @param replicas what the ring says
  * @param isNarrowed whether owners were left out, so that no quorum among the rest is sure to meet those of other requests
+ * @param isInDoubt whether the key is in a {@linkplain io.annulus.spi.consensus.LostArcs lost arc}, where no reply supports an overlap
  */
-public record Placement(Replicas replicas, boolean isNarrowed) {
+public record Placement(Replicas replicas, boolean isNarrowed, boolean isInDoubt) {
 
     public Placement {
         Objects.requireNonNull(replicas, "replicas");
     }
 
     public Placement(Replicas replicas) {
-        this(replicas, false);
+        this(replicas, false, false);
     }
 
     /**
@@ -40,7 +41,7 @@ public record Placement(Replicas replicas, boolean isNarrowed) {
      *
      * @throws AnnulusException not applied, when there is no ring to place it in
      */
-    static Placement of(RingState state, KeyspaceState keyspace, Token token) {
+    static Placement of(RingState state, KeyspaceState keyspace, Token token, LostTokens lost) {
         if (state.ring().isEmpty() || state.standing() == Standing.CONFLICT) {
             throw new StoreClosedException("The node is not serving yet: " + state.explanation(), Receipt.none(0));
         }
@@ -49,7 +50,8 @@ public record Placement(Replicas replicas, boolean isNarrowed) {
             throw new StoreClosedException(
                     "No member of the ring owns data. Give at least one member a weight above 0.", Receipt.none(0));
         }
-        Placement all = new Placement(ring.replicas(token, keyspace.settings()));
+        Placement all = new Placement(
+                ring.replicas(token, keyspace.settings()), false, lost.include(ring, keyspace.name(), token));
         return keyspace.firstOwners() == 0 || keyspace.firstOwners() >= all.mostCopies()
                 ? all
                 : all.narrowedTo(keyspace.firstOwners());
@@ -65,7 +67,8 @@ public record Placement(Replicas replicas, boolean isNarrowed) {
                         written,
                         replicas.readsSince(),
                         replicas.writesSince()),
-                true);
+                true,
+                isInDoubt);
     }
 
     private static ReplicaSet narrowed(ReplicaSet set, int owners) {

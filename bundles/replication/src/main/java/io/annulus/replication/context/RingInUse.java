@@ -28,6 +28,7 @@ import java.util.function.Predicate;
 public final class RingInUse {
 
     private final RingService rings;
+    private final LostTokens lost = new LostTokens();
 
     private Links links = Links.NONE;
     private List<RingMember> voters = List.of();
@@ -127,7 +128,7 @@ public final class RingInUse {
      * @throws AnnulusException not applied, if there is no usable ring
      */
     public Placement place(KeyspaceState keyspace, Token token) {
-        return Placement.of(rings.state(), keyspace, token);
+        return Placement.of(rings.state(), keyspace, token, lost);
     }
 
     /** The current placement of a key, or empty if there is no usable ring. Any thread. */
@@ -136,7 +137,7 @@ public final class RingInUse {
         boolean usable = state.standing() != Standing.CONFLICT
                 && state.ring().isPresent()
                 && state.ring().get().owningMembers() > 0;
-        return usable ? Optional.of(Placement.of(state, keyspace, token)) : Optional.empty();
+        return usable ? Optional.of(Placement.of(state, keyspace, token, lost)) : Optional.empty();
     }
 
     /**

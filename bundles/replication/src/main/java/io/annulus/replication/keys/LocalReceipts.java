@@ -40,7 +40,7 @@ final class LocalReceipts {
      */
     Optional<Receipt> of(GetCommand command, boolean isOnlyMember) {
         Optional<Placement> placement = node.ring().placeAgain(keyspace, command.token());
-        if (placement.isEmpty()) {
+        if (placement.isEmpty() || placement.get().isInDoubt()) {
             return Optional.empty();
         }
         long epoch = placement.get().epoch();

@@ -11,6 +11,7 @@ import java.util.List;
  */
 public final class ReadQuorum extends Quorum {
 
+    private boolean isArcLost;
     private boolean atomic;
     private boolean inDoubt;
 
@@ -22,6 +23,11 @@ public final class ReadQuorum extends Quorum {
      */
     public ReadQuorum(Need need, List<Participant> owners) {
         super(List.of(need), owners);
+    }
+
+    /** Every answer is one from a range in doubt, because the ring says so. */
+    public void doubtAll() {
+        isArcLost = true;
     }
 
     /** Gives up all replicas but the reachable ones. */
@@ -39,7 +45,11 @@ public final class ReadQuorum extends Quorum {
 
     /** A replica answered. */
     public void answered(int replica, boolean admitted) {
-        settle(replica, admitted ? Outcome.ACKNOWLEDGED : Outcome.NOT_ADMITTED, "", admitted);
+        if (admitted && isArcLost) {
+            answeredInDoubt(replica);
+        } else {
+            settle(replica, admitted ? Outcome.ACKNOWLEDGED : Outcome.NOT_ADMITTED, "", admitted);
+        }
     }
 
     /** A replica answered from a range in doubt: it counts toward R, and the read claims no overlap. */

@@ -117,7 +117,11 @@ public record GetCommand(
         int writes = keyspace.isSynced() && !placement.isNarrowed()
                 ? placement.replicas().read().writes()
                 : 0;
-        return new ReadQuorum(
+        ReadQuorum quorum = new ReadQuorum(
                 new Need(required(placement), placement.copies(), writes, Need.ALL), List.of(participants));
+        if (placement.isInDoubt()) {
+            quorum.doubtAll();
+        }
+        return quorum;
     }
 }

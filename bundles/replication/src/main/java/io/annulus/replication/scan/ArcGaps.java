@@ -60,7 +60,8 @@ public final class ArcGaps {
                 .filter(owner -> replies.get(owner) != ReplicaStatus.DONE)
                 .forEach(missing::add);
         boolean isByConsensus = keyspace.isDecidedHere(node.ring().links());
-        boolean isLost = isByConsensus && new LostArcs(node.ring().agreed()).overlaps(keyspace.name(), first, last);
+        boolean isLost = placement.isInDoubt()
+                || isByConsensus && new LostArcs(node.ring().agreed()).overlaps(keyspace.name(), first, last);
         if (!isByConsensus) {
             missing.addAll(hiding);
         }

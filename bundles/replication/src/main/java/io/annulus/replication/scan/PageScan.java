@@ -292,11 +292,10 @@ public final class PageScan extends Underway {
         }
 
         private void conclude() {
-            if (refusesDoubt
-                    && pages.stream()
-                                    .filter(page -> page.status() == ReplicaStatus.DONE)
-                                    .count()
-                            < quorum.required()) {
+            long proven = pages.stream()
+                    .filter(page -> page.status() == ReplicaStatus.DONE)
+                    .count();
+            if (refusesDoubt && (placement.isInDoubt() || proven < quorum.required())) {
                 end();
                 completion.onFailure(new GuaranteeNotMetException(
                         "A range of keyspace '" + keyspace.name()

@@ -18,7 +18,7 @@ final class DoubtLines {
         if (lines.isEmpty()) {
             lines.add("No range is in doubt on the " + report.ranges().size() + " nodes that answered.");
         } else if (accepted) {
-            lines.add("Accepted. Receipts in these ranges claim overlap again.");
+            lines.add("Accepted. Default gets work in these ranges again, and their receipts claim overlap.");
         } else {
             lines.add("Acknowledged writes may be missing from these ranges. To accept that: kv:repair --accept-loss");
         }

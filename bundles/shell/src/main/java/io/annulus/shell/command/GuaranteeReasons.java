@@ -47,8 +47,8 @@ final class GuaranteeReasons {
                     + ", so a write may have reached only other replicas. For OVERLAP, use -r "
                     + (owners.copies() - owners.writes() + 1) + ".");
         } else if (receipt.admittedOwners() < receipt.received()) {
-            reasons.add("An owner answered from a range in doubt, where repair could not prove"
-                    + " that no acknowledged write is missing. See kv:repair --doubts.");
+            reasons.add("An owner answered from a range in doubt, where acknowledged writes may be missing after"
+                    + " corruption or the loss of owners. See kv:repair --doubts.");
         } else {
             reasons.add(
                     "Too few of the replicas that responded are owners known to have all the writes they acknowledged."

@@ -54,13 +54,13 @@ public final class RepairCommand extends NodeAction {
     @Option(
             name = "--doubts",
             description =
-                    "List the ranges in doubt of all nodes: repair could not prove that they hold every acknowledged write.")
+                    "List the ranges in doubt of all nodes: after corruption or the loss of several owners, they may lack acknowledged writes.")
     boolean doubts;
 
     @Option(
             name = "--accept-loss",
             description =
-                    "Accept on all nodes that writes may be missing from the ranges in doubt, so that receipts claim overlap again and linearizable keyspaces serve them.")
+                    "Accept on all nodes that writes may be missing from the ranges in doubt, so that default gets and linearizable keyspaces serve them again.")
     boolean acceptLoss;
 
     @Option(
