@@ -23,6 +23,7 @@ public final class AnnulusBackend implements Backend {
     public static final String YCSB_KEYSPACE = "ycsb";
 
     static final String CAUSAL_KEYSPACE = "causal";
+    static final String LWW_KEYSPACE = "lww";
     static final String LARGE_KEYSPACE = "large";
     private static final int PORT = 7800;
     private static final int REPLICAS = 3;
@@ -69,7 +70,7 @@ public final class AnnulusBackend implements Backend {
     private static AnnulusNode start(ClusterSpec cluster, int number) {
         KeyspaceSettings keyspace =
                 switch (cluster.contender()) {
-                    case ANNULUS_CAUSAL, ANNULUS_OVERWRITE ->
+                    case ANNULUS, ANNULUS_CAUSAL, ANNULUS_TASKS ->
                         KeyspaceSettings.of(KEYSPACE, KeyspaceMode.CAUSAL, REPLICAS);
                     case ANNULUS_CAS, ANNULUS_LINEARIZABLE -> KeyspaceSettings.ofLinearizable(KEYSPACE, REPLICAS);
                     default -> KeyspaceSettings.of(KEYSPACE, KeyspaceMode.LAST_WRITE_WINS, REPLICAS);
@@ -78,6 +79,7 @@ public final class AnnulusBackend implements Backend {
         if (cluster.contender() == Contender.ANNULUS_TASKS) {
             keyspaces.add(KeyspaceSettings.of(YCSB_KEYSPACE, KeyspaceMode.LAST_WRITE_WINS, REPLICAS));
             keyspaces.add(KeyspaceSettings.of(CAUSAL_KEYSPACE, KeyspaceMode.CAUSAL, REPLICAS));
+            keyspaces.add(KeyspaceSettings.of(LWW_KEYSPACE, KeyspaceMode.LAST_WRITE_WINS, REPLICAS));
             keyspaces.add(KeyspaceSettings.of(LARGE_KEYSPACE, KeyspaceMode.LAST_WRITE_WINS, REPLICAS));
         }
         keyspaces.replaceAll(settings -> settings.with(Durability.SYNCED));

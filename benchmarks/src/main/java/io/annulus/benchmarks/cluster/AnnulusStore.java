@@ -18,10 +18,17 @@ final class AnnulusStore implements Store {
 
     AnnulusStore(Keyspace keyspace, Contender contender) {
         this.keyspace = keyspace;
-        read = contender == Contender.ANNULUS_ONE ? ReadOptions.one() : ReadOptions.quorum();
+        read = switch (contender) {
+            case ANNULUS, ANNULUS_CAUSAL -> ReadOptions.defaults();
+            case ANNULUS_ONE -> ReadOptions.one();
+            default -> ReadOptions.quorum();
+        };
         write = switch (contender) {
+            // In the jars of 4eb56e8d and before, a default put adds a sibling.
+            case ANNULUS ->
+                WriteOptions.defaults().isOverwriting() ? WriteOptions.defaults() : WriteOptions.overwriting();
+            case ANNULUS_CAUSAL -> WriteOptions.defaults();
             case ANNULUS_ONE -> WriteOptions.acks(1);
-            case ANNULUS_OVERWRITE -> WriteOptions.overwriting().withLevel(WriteOptions.Level.QUORUM);
             default -> WriteOptions.quorum();
         };
         isCausal = contender == Contender.ANNULUS_CAUSAL;

@@ -33,15 +33,15 @@ record ClusterOptions(
                                  idle     CPU use of idle Karaf nodes
                                  scaling  CPU per operation for each cluster size in --nodes
                                  busy     latency under overload, a backup, a return and a join; about 8 minutes
-                                          for each of the variants 'overwrite' and 'linearizable'
+                                          for each of the variants 'default' and 'linearizable'
                                  jobs     the duration of those three without load, for the same variants
                                  locks    lock and unlock by one thread, for the variant 'linearizable'
                                  (default: rates,kill,idle)
               --variants A,B     configurations of Annulus, each on a cluster of its own (default: all)
-                                 quorum     quorum reads and writes, last-write-wins; also for 'kill' and 'scaling'
-                                 one        the step 'reads' at R = 1
-                                 causal     the step 'writes' with update() on a causal keyspace
-                                 overwrite  the step 'writes' with overwriting puts on a causal keyspace
+                                 default    plain puts and gets with the default settings; also for 'kill' and 'scaling'
+                                 one        the step 'reads' at R = 1, last-write-wins
+                                 causal     the step 'writes' with update() and the default settings
+                                 quorum     as 'default', with quorum reads and writes, last-write-wins
                                  cas        the step 'uncontended' with compare-and-set on a linearizable keyspace
                                  linearizable  the steps 'writes' and 'uncontended' with puts on such a keyspace
               --steps A,B        mix, writes, reads, mix-serial, mix-1000, uncontended; Cassandra runs the last with
@@ -88,14 +88,14 @@ record ClusterOptions(
 
     /** A configuration of Annulus. */
     enum Variant {
-        /** Quorum reads and writes in a last-write-wins keyspace. */
-        QUORUM(Contender.ANNULUS),
+        /** Plain puts and gets with the default settings. */
+        DEFAULT(Contender.ANNULUS),
         /** Reads at R = 1. */
         ONE(Contender.ANNULUS_ONE),
         /** Updates in a causal keyspace. */
         CAUSAL(Contender.ANNULUS_CAUSAL),
-        /** Overwriting puts in a causal keyspace. */
-        OVERWRITE(Contender.ANNULUS_OVERWRITE),
+        /** Quorum reads and writes in a last-write-wins keyspace. */
+        QUORUM(Contender.ANNULUS_LWW),
         /** Compare-and-set in a linearizable keyspace. */
         CAS(Contender.ANNULUS_CAS),
         /** Puts in a linearizable keyspace. */
@@ -155,7 +155,7 @@ record ClusterOptions(
         List<Variant> variants = arguments.choices(
                 "--variants",
                 Variant.values(),
-                isShort ? List.of(Variant.QUORUM, Variant.ONE, Variant.CAUSAL) : List.of(Variant.values()));
+                isShort ? List.of(Variant.DEFAULT, Variant.ONE, Variant.CAUSAL) : List.of(Variant.values()));
         return Stream.of(Contender.values())
                 .filter(contender -> products.contains(contender.product()))
                 .filter(contender -> contender.product() != Product.ANNULUS

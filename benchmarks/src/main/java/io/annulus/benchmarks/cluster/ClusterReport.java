@@ -47,16 +47,15 @@ final class ClusterReport {
         peers.forEach(
                 peer -> headings.add(peer.name().charAt(0) + Options.label(peer).substring(1)));
         TextTable table = new TextTable(headings);
-        compare(table, "50/50 mix, synced, ops/s", Contender.ANNULUS, Step.MIX, RATE);
-        compare(table, "Writes, synced, ops/s", Contender.ANNULUS, Step.WRITES, RATE);
-        compare(table, "Quorum reads, ops/s", Contender.ANNULUS, Step.READS, RATE);
+        compare(table, "Plain puts, synced, ops/s", Contender.ANNULUS, Step.WRITES, RATE);
+        compare(table, "Plain gets, ops/s", Contender.ANNULUS, Step.READS, RATE);
+        compare(table, "50/50 mix, ops/s", Contender.ANNULUS, Step.MIX, RATE);
+        compare(table, "Last-write-wins: writes, ops/s", Contender.ANNULUS_LWW, Step.WRITES, RATE);
+        compare(table, "Last-write-wins: quorum reads, ops/s", Contender.ANNULUS_LWW, Step.READS, RATE);
+        compare(table, "Last-write-wins: 50/50 mix, ops/s", Contender.ANNULUS_LWW, Step.MIX, RATE);
         compare(table, "Reads at R = 1, ops/s", Contender.ANNULUS_ONE, Step.READS, RATE);
         double updates = median(Contender.ANNULUS_CAUSAL, Step.WRITES, RATE);
-        addWithoutPeers(
-                table, "Causal update(), ops/s", updates, updates / median(Contender.ANNULUS, Step.WRITES, RATE));
-        double overwrites = median(Contender.ANNULUS_OVERWRITE, Step.WRITES, RATE);
-        addWithoutPeers(
-                table, "Overwriting put, ops/s", overwrites, overwrites / median(Contender.ANNULUS, Step.WRITES, RATE));
+        addWithoutPeers(table, "update(), ops/s", updates, updates / median(Contender.ANNULUS, Step.WRITES, RATE));
         double sets = median(Contender.ANNULUS_CAS, Step.UNCONTENDED, RATE);
         addWithoutPeers(
                 table, "Compare-and-set, ops/s", sets, sets / median(Contender.ANNULUS, Step.UNCONTENDED, RATE));
@@ -81,7 +80,7 @@ final class ClusterReport {
                 part(ClusterOptions.Part.IDLE).median("jit_percent_of_core"),
                 Double.NaN);
         return table.render(
-                "Summary. The ratio is Annulus to Hazelcast, or for its other kinds of writes, to the synced writes of Annulus.");
+                "Summary. The ratio is Annulus to Hazelcast, or for its other kinds of writes, to its plain puts.");
     }
 
     private void compare(TextTable table, String title, Contender annulus, Step step, String field) {

@@ -2,14 +2,14 @@ package io.annulus.benchmarks.cluster;
 
 /** A store and the configuration in which it is measured. Every key has three replicas. */
 public enum Contender {
-    /** Annulus with synced quorum writes and quorum reads in a last-write-wins keyspace. */
+    /** Annulus with the default keyspace settings and plain puts and gets. */
     ANNULUS(Product.ANNULUS),
-    /** Annulus with R = 1 and W = 1. */
+    /** Annulus with synced quorum writes and quorum reads in a last-write-wins keyspace. */
+    ANNULUS_LWW(Product.ANNULUS),
+    /** The same with R = 1 and W = 1. */
     ANNULUS_ONE(Product.ANNULUS),
-    /** Annulus with a causal keyspace, where every write is an {@code update()}. */
+    /** As {@link #ANNULUS}, where every write is an {@code update()}. */
     ANNULUS_CAUSAL(Product.ANNULUS),
-    /** Annulus with a causal keyspace, where every write is an overwriting put. */
-    ANNULUS_OVERWRITE(Product.ANNULUS),
     /** Annulus with a linearizable keyspace, where every write is a compare-and-set by version. */
     ANNULUS_CAS(Product.ANNULUS),
     /** Annulus with gets and puts in a linearizable keyspace. */

@@ -49,7 +49,7 @@ record Run(
 
     private static boolean hasOwnRun(Contender contender, ClusterOptions.Part part) {
         return switch (part) {
-            case BUSY, JOBS -> contender == Contender.ANNULUS_OVERWRITE || contender == Contender.ANNULUS_LINEARIZABLE;
+            case BUSY, JOBS -> contender == Contender.ANNULUS || contender == Contender.ANNULUS_LINEARIZABLE;
             case LOCKS -> contender == Contender.ANNULUS_LINEARIZABLE;
             case RATES, KILL, IDLE, SCALING -> false;
         };
@@ -59,10 +59,10 @@ record Run(
         List<Step> steps =
                 switch (contender) {
                     case ANNULUS_ONE -> options.chosenOf(Step.READS);
-                    case ANNULUS_CAUSAL, ANNULUS_OVERWRITE -> options.chosenOf(Step.WRITES);
+                    case ANNULUS_CAUSAL -> options.chosenOf(Step.WRITES);
                     case ANNULUS_CAS, CASSANDRA_LWT -> options.chosenOf(Step.UNCONTENDED);
                     case ANNULUS_LINEARIZABLE, ETCD -> options.chosenOf(Step.WRITES, Step.UNCONTENDED);
-                    case ANNULUS, ANNULUS_TASKS -> options.chosenOf(Step.values());
+                    case ANNULUS, ANNULUS_LWW, ANNULUS_TASKS -> options.chosenOf(Step.values());
                     case HAZELCAST, CASSANDRA, IGNITE ->
                         options.chosenOf(Step.MIX, Step.WRITES, Step.READS, Step.MIX_SERIAL, Step.MIX_1000);
                 };
@@ -94,7 +94,7 @@ record Run(
             // The JIT compiler needs twice as long for Cassandra.
             case CASSANDRA_LWT -> Collections.nCopies(2 * WARM_UP.size(), Step.UNCONTENDED);
             case CASSANDRA -> Stream.concat(WARM_UP.stream(), WARM_UP.stream()).toList();
-            case ANNULUS, ANNULUS_TASKS, ANNULUS_CAUSAL, ANNULUS_OVERWRITE, HAZELCAST, IGNITE -> WARM_UP;
+            case ANNULUS, ANNULUS_TASKS, ANNULUS_CAUSAL, ANNULUS_LWW, HAZELCAST, IGNITE -> WARM_UP;
         };
     }
 
@@ -104,7 +104,12 @@ record Run(
     }
 
     private static boolean isVariant(Contender contender) {
-        return !EnumSet.of(Contender.ANNULUS, Contender.HAZELCAST, Contender.CASSANDRA, Contender.IGNITE)
+        return !EnumSet.of(
+                        Contender.ANNULUS,
+                        Contender.ANNULUS_LWW,
+                        Contender.HAZELCAST,
+                        Contender.CASSANDRA,
+                        Contender.IGNITE)
                 .contains(contender);
     }
 }

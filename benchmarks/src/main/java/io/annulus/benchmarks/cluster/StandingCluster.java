@@ -102,9 +102,10 @@ public final class StandingCluster {
             case YCSB -> prepareYcsb();
             case LARGE ->
                 prepareWrites(
-                        storeOf(AnnulusBackend.LARGE_KEYSPACE, Contender.ANNULUS),
+                        storeOf(AnnulusBackend.LARGE_KEYSPACE, Contender.ANNULUS_LWW),
                         new Dataset(dataset.keys() / 100, LARGE_VALUE_BYTES));
-            case CAUSAL -> prepareWrites(storeOf(AnnulusBackend.CAUSAL_KEYSPACE, Contender.ANNULUS_CAUSAL), dataset);
+            case LWW -> prepareWrites(storeOf(AnnulusBackend.LWW_KEYSPACE, Contender.ANNULUS_LWW), dataset);
+            case UPDATE -> prepareWrites(storeOf(AnnulusBackend.CAUSAL_KEYSPACE, Contender.ANNULUS_CAUSAL), dataset);
             case UNIFORM -> prepareUniform();
             case COLD, KILL -> throw new IllegalArgumentException("The task " + task + " cannot be repeated.");
         };

@@ -4,11 +4,11 @@ package io.annulus.benchmarks.cluster;
 public enum Task {
     /** The first puts of the cluster, each to a new key. It must be the first task. */
     COLD,
-    /** Writes to Zipfian keys. */
+    /** Plain puts to Zipfian keys. */
     WRITES,
     /** Half reads and half writes. */
     MIX,
-    /** Quorum reads. */
+    /** Plain gets. */
     READS,
     /** The mix at 1,000 operations per second. */
     MIX_1000,
@@ -22,8 +22,10 @@ public enum Task {
     LARGE,
     /** Writes to ten times the keys, chosen uniformly. */
     UNIFORM,
-    /** {@code update()} in a causal keyspace. */
-    CAUSAL,
+    /** {@code update()} in a keyspace with the default settings. */
+    UPDATE,
+    /** Quorum writes in a last-write-wins keyspace. */
+    LWW,
     /** The kill test. It must be the last task. */
     KILL
 }

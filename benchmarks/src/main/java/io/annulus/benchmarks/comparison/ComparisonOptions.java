@@ -15,8 +15,8 @@ record ComparisonOptions(
             Runs clusters of this checkout, of the built checkout in DIR and of Hazelcast in turns, and prints each ratio with its
             goal. Needs the commands unshare and ip, and 12 GiB of memory. benchmarks/README.md describes the method.
 
-              --rows A,B         cold, writes, ethernet, allocation, mix, reads, mix-1000, idle, heap, ycsb, causal, large,
-                                 uniform, kill (default: all)
+              --rows A,B         writes, ethernet, allocation, mix, reads, mix-1000, idle, heap, ycsb, update, lww, large,
+                                 uniform, kill, cold (default: all)
               --runs N           repetitions of each row but 'kill' (default: 3)
               --windows N        turns of each cluster in a run, which reports their mean (default: 2)
               --seconds SECONDS  length of a turn (default: 3)

@@ -4,7 +4,6 @@ import static io.annulus.rig.sim.TestData.bytes;
 
 import io.annulus.api.AnnulusException;
 import io.annulus.api.Keyspace;
-import io.annulus.api.KeyspaceMode;
 import io.annulus.api.ReadResult;
 import io.annulus.api.Sibling;
 import io.annulus.embedded.AnnulusConfig;
@@ -100,8 +99,7 @@ public final class AnnulusBinding extends DB {
 
     @Override
     public Status update(String table, String key, Map<String, ByteIterator> values) {
-        // In a causal keyspace, a put without the context of a read would add a sibling.
-        if (writesAllFields && keyspace.settings().mode() == KeyspaceMode.LAST_WRITE_WINS) {
+        if (writesAllFields) {
             return insert(table, key, values);
         }
         Map<String, byte[]> changes = drain(values);

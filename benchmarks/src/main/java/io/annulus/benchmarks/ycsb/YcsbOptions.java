@@ -36,7 +36,7 @@ record YcsbOptions(
               --seconds SECONDS   duration of each workload (default: 60)
               --warm-up SECONDS   unmeasured load before each workload (default: 30)
               --causal            use a causal keyspace instead of last-write-wins
-              --write-all-fields  an update replaces the record; without --causal it then needs no read
+              --write-all-fields  an update replaces the record, and needs no read
               --checkout DIR      measure the Annulus jars of another built checkout
               --out DIR           new or empty directory for all files (default: one in benchmarks/target/results)
             """;
@@ -49,7 +49,7 @@ record YcsbOptions(
                 arguments.number("--threads", 64, 1, 1024),
                 arguments.number("--seconds", 60, 1, 86_400),
                 arguments.number("--warm-up", 30, 0, 600),
-                arguments.has("--causal") ? Contender.ANNULUS_CAUSAL : Contender.ANNULUS,
+                arguments.has("--causal") ? Contender.ANNULUS_CAUSAL : Contender.ANNULUS_LWW,
                 arguments.has("--write-all-fields"),
                 arguments.path("--checkout"),
                 arguments.path("--out"));

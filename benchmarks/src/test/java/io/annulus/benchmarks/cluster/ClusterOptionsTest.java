@@ -30,20 +30,25 @@ class ClusterOptionsTest {
         List<Run> runs = Run.plan(ClusterOptions.parse(List.of()));
 
         assertEquals(
-                List.of(Contender.ANNULUS, Contender.HAZELCAST, Contender.CASSANDRA, Contender.IGNITE),
+                List.of(
+                        Contender.ANNULUS,
+                        Contender.ANNULUS_LWW,
+                        Contender.HAZELCAST,
+                        Contender.CASSANDRA,
+                        Contender.IGNITE),
                 runs.stream().filter(Run::killsNode).map(Run::contender).toList());
     }
 
     @Test
     void scalingRunsOncePerClusterSize() {
-        List<Run> runs = Run.plan(parse("--stores Annulus --parts scaling --nodes 3,9"));
+        List<Run> runs = Run.plan(parse("--stores Annulus --variants default --parts scaling --nodes 3,9"));
 
         assertEquals(List.of(3, 9), runs.stream().map(Run::nodes).toList());
     }
 
     @Test
     void largerClustersWarmUpLonger() {
-        List<Run> runs = Run.plan(parse("--stores annulus --parts scaling --nodes 3,9"));
+        List<Run> runs = Run.plan(parse("--stores annulus --variants default --parts scaling --nodes 3,9"));
 
         assertEquals(
                 List.of(6, 18), runs.stream().map(run -> run.warmUp().size()).toList());
@@ -51,7 +56,7 @@ class ClusterOptionsTest {
 
     @Test
     void onlyChosenVariantsAndStepsRun() {
-        List<Run> runs = Run.plan(parse("--short --variants quorum,causal --steps reads,mix"));
+        List<Run> runs = Run.plan(parse("--short --variants default,causal --steps reads,mix"));
 
         assertEquals(
                 List.of(Contender.ANNULUS, Contender.HAZELCAST),

@@ -21,9 +21,9 @@ class ClusterReportTest {
                 window("hazelcast", "writes", 400),
                 window("hazelcast", "reads", 1000));
 
-        assertTrue(report.contains("| Writes, synced, ops/s | 200 | 0.50 | 400 |"), report);
+        assertTrue(report.contains("| Plain puts, synced, ops/s | 200 | 0.50 | 400 |"), report);
         assertTrue(report.contains("| Reads at R = 1, ops/s | 3,000 | 3.00 | 1,000 |"), report);
-        assertTrue(report.contains("| Causal update(), ops/s | 50.0 | 0.25 | - |"), report);
+        assertTrue(report.contains("| update(), ops/s | 50.0 | 0.25 | - |"), report);
         assertFalse(report.contains("Idle"), report);
     }
 

@@ -13,16 +13,16 @@ class ComparisonReportTest {
     @Test
     void dividesTheMeansOfTheSameRunAndStage() {
         String row = row(
-                "causal",
-                turn("writes", 1, "current writes").put(Goal.RATE, 9000),
-                turn("causal", 1, "current causal").put(Goal.RATE, 500),
-                turn("causal", 1, "current causal").put(Goal.RATE, 700).put("failed", 3),
-                turn("causal", 1, "current writes").put(Goal.RATE, 1000),
-                turn("causal", 2, "current causal").put(Goal.RATE, 800),
-                turn("causal", 2, "current writes").put(Goal.RATE, 2000));
+                "ethernet",
+                turn("mix", 1, "current writes").put(Goal.RATE, 9000),
+                turn("writes", 1, "ethernet writes").put(Goal.RATE, 500),
+                turn("writes", 1, "ethernet writes").put(Goal.RATE, 1300).put("failed", 3),
+                turn("writes", 1, "current writes").put(Goal.RATE, 1000),
+                turn("writes", 2, "ethernet writes").put(Goal.RATE, 800),
+                turn("writes", 2, "current writes").put(Goal.RATE, 2000));
 
         assertEquals(
-                "| Causal update(), ops/s | current writes | >= 0.5 | 0.60 0.40 | 1 of 2 | 3; 0 | 0.50 | 700 | 1,500 |",
+                "| Writes at MTU 1,500, ops/s | current writes | >= 0.85 | 0.90 0.40 | 1 of 2 | 3; 0 | 0.65 | 850 | 1,500 |",
                 row);
     }
 
@@ -45,7 +45,7 @@ class ComparisonReportTest {
         String message =
                 assertThrows(IllegalArgumentException.class, () -> row("write")).getMessage();
 
-        assertTrue(message.startsWith("Invalid --rows write: expected one of allocation, causal,"), message);
+        assertTrue(message.startsWith("Invalid --rows write: expected one of allocation, cold,"), message);
     }
 
     private static Result turn(String stage, int run, String turn) {
