@@ -61,8 +61,8 @@ public final class Demo {
         }
         out.println("All nodes are serving after " + (nodes.millis() - begun) / 1000
                 + " s. Writing through one node and reading through another:");
-        runAndPrint(1, "kv:put -w 2 --replace city " + CITY);
-        String read = runAndPrint(count, "kv:get -r quorum city");
+        runAndPrint(1, "kv:put city " + CITY);
+        String read = runAndPrint(count, "kv:get city");
         if (!read.strip().equals(CITY)) {
             throw new DemoException("Node " + count + " returned '" + read.strip() + "' instead of '" + CITY + "'.");
         }
@@ -79,7 +79,7 @@ public final class Demo {
     private void explain(int count) {
         out.println("What to try next:");
         out.println("  kv:demo kill 2                            kill node 2 to simulate a crash");
-        out.println("  kv:demo run 1 \"kv:put -w 2 river Tagus\"   write while it is down");
+        out.println("  kv:demo run 1 \"kv:put river Tagus\"        write while it is down");
         out.println("  kv:demo run " + count + " \"kv:status\"");
         out.println("  kv:demo start 2                           restart it and let it catch up");
         out.println("  kv:demo run 2 \"kv:endpoints river\"        show what each replica stores");

@@ -24,8 +24,7 @@ class DemoTest {
         assertEquals(List.of(1, 2, 3), nodes.numbers());
         String text = printed();
         assertTrue(text.contains("All nodes are serving after " + FakeNodes.START_MILLIS / 1000 + " s"), text);
-        assertTrue(
-                text.contains("kv:demo run 3 \"kv:get -r quorum city\"" + System.lineSeparator() + "    Lisbon"), text);
+        assertTrue(text.contains("kv:demo run 3 \"kv:get city\"" + System.lineSeparator() + "    Lisbon"), text);
         assertTrue(text.contains("kv:demo kill 2"), text);
     }
 

@@ -1,11 +1,9 @@
 package io.annulus.shell.command;
 
 import io.annulus.api.Keyspace;
-import io.annulus.api.KeyspaceMode;
 import io.annulus.api.WriteOptions;
 import io.annulus.shell.Answers;
 import io.annulus.shell.Node;
-import io.annulus.support.json.Json;
 import java.io.PrintStream;
 import java.util.Map;
 import java.util.Optional;
@@ -14,11 +12,7 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
 
 /** {@code kv:delete}. */
 @Service
-@Command(
-        scope = "kv",
-        name = "delete",
-        description = "Deletes a key. In a causal keyspace without --context, it reads the key at quorum"
-                + " and deletes the versions it read. A concurrently written value is kept.")
+@Command(scope = "kv", name = "delete", description = "Deletes a key, whether or not it has a value.")
 public final class DeleteCommand extends WriteAction {
 
     @Override
@@ -28,23 +22,8 @@ public final class DeleteCommand extends WriteAction {
             writeIf(keyspace, key, expectedVersion().orElseThrow(), Optional.empty(), options, out);
             return;
         }
-        if (options.context().isNone() && keyspace.settings().mode() == KeyspaceMode.CAUSAL) {
-            options = replacingWhatIsThere(keyspace, key, options);
-            if (options.context().isNone()) {
-                printNothing(out, key);
-                return;
-            }
-        }
-        print(out, key, "deleted", Answers.await(keyspace.delete(key, options), options.timeoutMillis()));
-    }
-
-    private void printNothing(PrintStream out, byte[] key) {
-        if (json) {
-            Map<String, Object> fields = fields(key);
-            fields.put("state", "absent");
-            out.println(Json.of(fields));
-        } else {
-            out.println("(absent) nothing to delete");
-        }
+        Map<String, Object> fields = fields(key);
+        fields.put("state", "deleted");
+        print(out, fields, "deleted", Answers.await(keyspace.delete(key, options), options.timeoutMillis()));
     }
 }

@@ -29,8 +29,9 @@ import org.apache.karaf.shell.support.completers.StringsCompleter;
 @Command(
         scope = "kv",
         name = "get",
-        description = "Reads a key and prints its value, its siblings, (absent) or (deleted). Exits with 2 if the"
-                + " key is absent or deleted. With --json, the field 'state' distinguishes the two.")
+        description =
+                "Prints the most recent value of a key, or its siblings if writes are in conflict. Exits with 2 if"
+                        + " the key is (absent) or (deleted). With --json, the field 'state' distinguishes the two.")
 public final class GetCommand extends SessionAction {
 
     @Option(
@@ -49,7 +50,8 @@ public final class GetCommand extends SessionAction {
     @Option(
             name = "--context",
             description =
-                    "Print the causal context, which a put or delete needs to replace the versions that were read.")
+                    "Print the causal context, with which a put or delete replaces only the versions that were read,"
+                            + " and the values that lost to a later write that did not see them.")
     boolean showContext;
 
     @Option(
@@ -82,6 +84,10 @@ public final class GetCommand extends SessionAction {
             out.println(Json.of(fields));
         } else {
             printText(out, result);
+            // A script takes the whole output for the value.
+            if (!showContext && !result.passedOver().isEmpty() && node.console().columns() > 0) {
+                out.println("(Earlier concurrent writes were passed over. --context lists their values.)");
+            }
             timed.filter(any -> result instanceof Found).ifPresent(read -> out.println("expires: " + expiry(read)));
         }
         if (!(result instanceof Found)) {
@@ -100,6 +106,11 @@ public final class GetCommand extends SessionAction {
                 out.println("not merged: " + unmerged(result));
             }
             printSiblings(out, siblings);
+        }
+        if (showContext) {
+            result.passedOver()
+                    .forEach(lost -> out.println("passed over: " + Bytes.show(lost.value(), hex) + " (" + lost.dot()
+                            + ", written " + Instant.ofEpochMilli(lost.writtenMillis()) + ")"));
         }
         if (showContext || siblings.size() > 1) {
             out.println("context: " + result.context());
@@ -130,7 +141,7 @@ public final class GetCommand extends SessionAction {
                     Instant.ofEpochMilli(sibling.writtenMillis())));
         }
         out.println(siblings.size()
-                + " siblings from concurrent writes. To replace them, use kv:put --replace or kv:put --context.");
+                + " siblings from concurrent writes. To replace them, use kv:put, with --context to keep later ones.");
         Tables.print(out, true, List.of("#", "Value", "Dot", "Written"), rows);
     }
 
@@ -138,6 +149,10 @@ public final class GetCommand extends SessionAction {
         Map<String, Object> fields = fields(key);
         fields.put("state", state(result));
         fields.put("siblings", siblings(result).stream().map(this::fields).toList());
+        if (!result.passedOver().isEmpty()) {
+            fields.put(
+                    "passedOver", result.passedOver().stream().map(this::fields).toList());
+        }
         if (!unmerged(result).isEmpty()) {
             fields.put("unmerged", unmerged(result));
         }

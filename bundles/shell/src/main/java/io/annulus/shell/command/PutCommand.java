@@ -1,8 +1,10 @@
 package io.annulus.shell.command;
 
+import io.annulus.api.Context;
 import io.annulus.api.Expected;
 import io.annulus.api.Expiry;
 import io.annulus.api.Keyspace;
+import io.annulus.api.KeyspaceMode;
 import io.annulus.api.WriteOptions;
 import io.annulus.shell.Answers;
 import io.annulus.shell.Bytes;
@@ -12,6 +14,7 @@ import java.io.PrintStream;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.apache.karaf.shell.api.action.Argument;
 import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.Option;
@@ -19,11 +22,7 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
 
 /** {@code kv:put}. */
 @Service
-@Command(
-        scope = "kv",
-        name = "put",
-        description = "Writes a value to a key. In a causal keyspace without --context"
-                + " or --replace, an existing value is kept as a sibling.")
+@Command(scope = "kv", name = "put", description = "Stores or overwrites the value of a key.")
 public final class PutCommand extends WriteAction {
 
     @Option(
@@ -41,9 +40,13 @@ public final class PutCommand extends WriteAction {
     String expires;
 
     @Option(
-            name = "--replace",
-            description = "Read the key at quorum first and replace the versions that were"
-                    + " read. A concurrently written value is kept as a sibling.")
+            name = "--add",
+            description =
+                    "Add the value as a sibling, and replace nothing. Needs a causal keyspace. In one with a merge"
+                            + " function, that is the default.")
+    boolean add;
+
+    @Option(name = "--replace", description = "Overwrite in a keyspace with a merge function too.")
     boolean replace;
 
     @Option(
@@ -63,22 +66,33 @@ public final class PutCommand extends WriteAction {
         if (ttl != null) {
             options = options.withTtlMillis(Spans.millis("--ttl", ttl));
         }
+        checkChoice(keyspace);
         if (ifAbsent || ifVersion != null) {
-            if (replace || ifAbsent && ifVersion != null) {
-                throw new IllegalArgumentException(
-                        "Use only one of --if-absent, --if-version and --replace. Nothing was changed.");
-            }
             writeIf(keyspace, key, expectedVersion().orElse(Expected.absent()), Optional.of(value), options, out);
             return;
         }
-        if (replace) {
-            if (context != null) {
-                throw new IllegalArgumentException("--replace and --context cannot be combined, because --replace"
-                        + " reads the context itself. Nothing was changed.");
-            }
-            options = replacingWhatIsThere(keyspace, key, options);
+        if (add || replace) {
+            options = options.withContext(add ? Context.NONE : Context.CURRENT);
         }
-        print(out, key, "written", Answers.await(keyspace.put(key, value, options), options.timeoutMillis()));
+        print(out, fields(key), "written", Answers.await(keyspace.put(key, value, options), options.timeoutMillis()));
+    }
+
+    private void checkChoice(Keyspace keyspace) {
+        if (Stream.of(ifAbsent, ifVersion != null, add, replace)
+                        .filter(isGiven -> isGiven)
+                        .count()
+                > 1) {
+            throw new IllegalArgumentException(
+                    "Use only one of --if-absent, --if-version, --add and --replace. Nothing was changed.");
+        }
+        if (context != null && (add || replace)) {
+            throw new IllegalArgumentException((add ? "--add" : "--replace")
+                    + " and --context cannot be combined, because each says what to replace. Nothing was changed.");
+        }
+        if (add && keyspace.settings().mode() != KeyspaceMode.CAUSAL) {
+            throw new IllegalArgumentException("--add needs a causal keyspace, but '"
+                    + keyspace.settings().name() + "' is " + keyspace.settings().modeText() + ". Nothing was changed.");
+        }
     }
 
     private Expiry expiry() {

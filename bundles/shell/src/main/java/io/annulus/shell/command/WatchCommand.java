@@ -2,6 +2,7 @@ package io.annulus.shell.command;
 
 import io.annulus.api.Keyspace;
 import io.annulus.api.ReadResult;
+import io.annulus.api.Sibling;
 import io.annulus.api.bulk.Item;
 import io.annulus.api.feed.Changes;
 import io.annulus.api.feed.FeedCursor;
@@ -14,6 +15,7 @@ import io.annulus.support.json.Json;
 import java.io.PrintStream;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -137,19 +139,22 @@ public final class WatchCommand extends KeyspaceAction {
 
     private void print(PrintStream out, byte[] key, ReadResult now) {
         printed++;
+        List<byte[]> values = now instanceof ReadResult.Found found
+                ? found.siblings().stream().map(Sibling::value).toList()
+                : List.of();
         if (json) {
             Map<String, Object> fields = Bytes.fields("key", key, hex);
             fields.put(
                     "values",
-                    now.values().stream()
+                    values.stream()
                             .map(value -> Bytes.fields("value", value, hex))
                             .toList());
             out.println(Json.of(fields));
         } else {
             out.println(Bytes.show(key, hex) + " = "
-                    + (now.values().isEmpty()
+                    + (values.isEmpty()
                             ? "(absent)"
-                            : now.values().stream()
+                            : values.stream()
                                     .map(value -> Bytes.show(value, hex))
                                     .collect(Collectors.joining(" | "))));
         }

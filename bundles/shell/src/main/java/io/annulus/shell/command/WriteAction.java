@@ -4,7 +4,6 @@ import io.annulus.api.ConditionalResult;
 import io.annulus.api.Context;
 import io.annulus.api.Expected;
 import io.annulus.api.Keyspace;
-import io.annulus.api.ReadOptions;
 import io.annulus.api.WriteId;
 import io.annulus.api.WriteOptions;
 import io.annulus.api.WriteResult;
@@ -39,7 +38,7 @@ abstract class WriteAction extends SessionAction {
 
     @Option(
             name = "--context",
-            description = "Causal context of the versions to replace, as printed by kv:get --context.",
+            description = "Replace only the versions of this causal context, as printed by kv:get --context.",
             valueToShowInHelp = "")
     String context;
 
@@ -123,7 +122,7 @@ abstract class WriteAction extends SessionAction {
     }
 
     final WriteOptions options(Keyspace keyspace, byte[] key) {
-        Context seen = context == null ? Context.NONE : Context.parse(context);
+        Context seen = context == null ? Context.DEFAULT : Context.parse(context);
         WriteOptions options = (acks == null ? WriteOptions.defaults() : Levels.write(acks))
                 .withContext(seen)
                 .withTimeoutMillis(timeoutMillis(keyspace))
@@ -144,23 +143,13 @@ abstract class WriteAction extends SessionAction {
         };
     }
 
-    /** The options with the context of what a quorum holds now. A second try with a newer context would take away what came since. */
-    final WriteOptions replacingWhatIsThere(Keyspace keyspace, byte[] key, WriteOptions options)
-            throws CommandException, InterruptedException {
-        if (writeId != null && !writeId.equals(NEW)) {
-            throw new IllegalArgumentException("A retry of " + writeId
-                    + " needs the --context of the first attempt. Without it, use kv:outcome to resolve the write.");
-        }
-        ReadOptions quorum = ReadOptions.quorum().withTimeoutMillis(options.timeoutMillis());
-        return options.withContext(Answers.await(keyspace.get(key, quorum), options.timeoutMillis())
-                .context());
-    }
-
-    final void print(PrintStream out, byte[] key, String done, WriteResult result) {
+    final void print(PrintStream out, Map<String, Object> fields, String done, WriteResult result) {
         if (json) {
-            Map<String, Object> fields = fields(key);
             fields.put("dot", result.dot().toString());
             fields.put("siblings", result.siblings());
+            if (result.discarded()) {
+                fields.put("discarded", true);
+            }
             fields.put("context", result.context().toString());
             fields.put("receipt", Receipts.fields(result.receipt()));
             addSessionTo(fields);
@@ -169,10 +158,11 @@ abstract class WriteAction extends SessionAction {
         }
         out.println(done + " as " + result.dot() + ", " + Receipts.line(result.receipt()));
         printSession(out);
+        if (result.discarded()) {
+            out.println("A later write of the key had arrived first, so reads return that one.");
+        }
         if (result.siblings() > 1) {
-            out.println(
-                    "The key has " + result.siblings()
-                            + " siblings now. Run kv:get to see them, and kv:put --replace or kv:put --context to replace them.");
+            out.println("The key has " + result.siblings() + " siblings now. Run kv:get to see them.");
         }
     }
 }

@@ -16,6 +16,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class KeyCommandsTest {
 
@@ -200,15 +202,53 @@ class KeyCommandsTest {
                 run(put, FakeKeyspace.holding()));
     }
 
-    @Test
-    void putThatReplacesReadsFirst() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void putOverwritesWithAnyOtherOption(boolean replace) throws Exception {
         FakeKeyspace keyspace = FakeKeyspace.holding("hello", "hallo");
         PutCommand put = put("greeting", "hi");
-        put.replace = true;
+        put.replace = replace;
+        put.acks = "one";
+        put.ttl = "5s";
+        put.writeId = "a-9-7-6";
         run(put, keyspace);
 
-        assertEquals(List.of("get greeting QUORUM 0 5000", "put greeting=hi"), keyspace.asked);
-        assertEquals(FakeKeyspace.SEEN, keyspace.lastWrite.context());
+        assertEquals(List.of("put greeting=hi"), keyspace.asked);
+        assertEquals(replace ? Context.CURRENT : Context.DEFAULT, keyspace.lastWrite.context());
+    }
+
+    @Test
+    void putAddsASiblingOnlyWhereItCan() throws Exception {
+        FakeKeyspace causal = FakeKeyspace.holding("hello");
+        FakeKeyspace lastWriteWins = new FakeKeyspace(
+                KeyspaceMode.LAST_WRITE_WINS, new ReadResult.Absent(Context.NONE, FakeKeyspace.RECEIPT));
+        PutCommand put = put("greeting", "hi");
+        put.add = true;
+        run(put, causal);
+
+        assertEquals(Context.NONE, causal.lastWrite.context());
+        assertThrows(IllegalArgumentException.class, () -> run(put, lastWriteWins));
+        put.replace = true;
+        assertThrows(IllegalArgumentException.class, () -> run(put, causal));
+    }
+
+    @Test
+    void getListsPassedOverValuesOnlyOnRequest() throws Exception {
+        FakeKeyspace keyspace = new FakeKeyspace(
+                KeyspaceMode.CAUSAL,
+                new ReadResult.Found(
+                        List.of(FakeKeyspace.sibling("late", 2)),
+                        FakeKeyspace.SEEN,
+                        FakeKeyspace.RECEIPT,
+                        "",
+                        List.of(FakeKeyspace.sibling("early", 1))));
+        GetCommand get = get("greeting");
+
+        assertEquals("late\n", run(get, keyspace));
+        get.showContext = true;
+        assertTrue(run(get, keyspace).startsWith("late\npassed over: early (a:1, written "));
+        get.json = true;
+        assertTrue(run(get, keyspace).contains("\"passedOver\":[{\"value\":\"early\""));
     }
 
     @Test
@@ -220,21 +260,13 @@ class KeyCommandsTest {
     }
 
     @Test
-    void deleteInACausalKeyspaceReadsFirst() throws Exception {
-        FakeKeyspace keyspace = FakeKeyspace.holding("hello");
+    void deleteNeedsNoRead() throws Exception {
+        FakeKeyspace keyspace = FakeKeyspace.holding();
         String printed = run(delete("greeting"), keyspace);
 
-        assertEquals(List.of("get greeting QUORUM 0 5000", "delete greeting"), keyspace.asked);
-        assertEquals(FakeKeyspace.SEEN, keyspace.lastWrite.context());
+        assertEquals(List.of("delete greeting"), keyspace.asked);
+        assertTrue(keyspace.lastWrite.isOverwriting());
         assertTrue(printed.startsWith("deleted as a:9"), printed);
-    }
-
-    @Test
-    void deleteOfAnAbsentKeyWritesNothing() throws Exception {
-        FakeKeyspace keyspace = FakeKeyspace.holding();
-
-        assertEquals("(absent) nothing to delete\n", run(delete("greeting"), keyspace));
-        assertEquals(List.of("get greeting QUORUM 0 5000"), keyspace.asked);
     }
 
     @Test

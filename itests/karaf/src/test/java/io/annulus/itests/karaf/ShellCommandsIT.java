@@ -41,7 +41,7 @@ public class ShellCommandsIT {
         assertEquals("hello\n", run("kv:get greeting"));
         assertEquals("hello\n", run("kv:get -r quorum greeting"));
 
-        run("kv:put --replace greeting \"good bye\"");
+        run("kv:put greeting \"good bye\"");
         assertEquals("good bye\n", run("kv:get -r atomic greeting"));
 
         String deleted = run("kv:delete greeting");
@@ -53,7 +53,7 @@ public class ShellCommandsIT {
     @Test
     public void whatIsTypedIsKeptToTheLetter() throws Exception {
         for (String value : List.of("007", "1e3", "true", "null", "0x10", "-1")) {
-            run("kv:put --replace literal " + value);
+            run("kv:put literal " + value);
             assertEquals(value + "\n", run("kv:get literal"));
         }
         run("kv:put --replace --hex 6b ff00");
@@ -63,8 +63,8 @@ public class ShellCommandsIT {
 
     @Test
     public void siblingsAreShownAndReplaced() throws Exception {
-        run("kv:put twice first");
-        run("kv:put twice second");
+        run("kv:put --add twice first");
+        run("kv:put --add twice second");
         String siblings = run("kv:get twice");
         assertTrue(siblings, siblings.startsWith("2 siblings"));
         String context = siblings.strip().replaceAll("(?s).*context: ", "");
