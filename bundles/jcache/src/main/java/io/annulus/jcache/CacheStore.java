@@ -220,8 +220,8 @@ final class CacheStore {
     }
 
     /**
-     * Changes a record in one consensus round, whose first phase shows it. False if nothing was written, because the record has or needs a guard, is malformed, or
-     * the change is empty.
+     * Changes a record in one consensus round, whose first phase shows it. False if nothing was written, because the record has or needs a guard, is malformed,
+     * must lose its expiry, or the change is empty.
      *
      * @param untilMillis no earlier than the expiry of the changed record
      * @param change runs on a callback thread, possibly more than once
@@ -231,6 +231,8 @@ final class CacheStore {
                         ? Optional.of(Stored.absent(name))
                         : Stored.decode(name, values.get(0), 0, ""))
                 .filter(stored -> stored.guard().equals(Guard.NONE))
+                // An update without a TTL would keep the record's expiry.
+                .filter(stored -> untilMillis != Stored.NEVER || stored.expiryMillis() == Stored.NEVER)
                 .flatMap(change)
                 .orElseThrow(Declined::new)
                 .encode();
@@ -239,7 +241,11 @@ final class CacheStore {
             if (doubtMillis() != 0) {
                 return false;
             }
-            await(() -> home.update(keyOf(name), merge, ReadOptions.defaults(), keptUntil(home, untilMillis)));
+            WriteOptions options = untilMillis == Stored.NEVER
+                    ? WriteOptions.defaults()
+                            .withTtlMillis(placement.limitOf(home).ofPlainPut())
+                    : keptUntil(home, untilMillis);
+            await(() -> home.update(keyOf(name), merge, ReadOptions.defaults(), options));
             return true;
         } catch (Declined e) {
             return false;

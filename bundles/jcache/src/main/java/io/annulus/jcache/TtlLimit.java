@@ -10,7 +10,7 @@ final class TtlLimit {
     static final long MOST_MILLIS = TimeUnit.DAYS.toMillis(100L * 365);
 
     /** A keyspace has a new instance of its settings after each change of its definition. */
-    private record Reading(KeyspaceSettings settings, long mostMillis) {}
+    private record Reading(KeyspaceSettings settings, long mostMillis, long defaultMillis) {}
 
     private final Keyspace keyspace;
 
@@ -22,16 +22,27 @@ final class TtlLimit {
     }
 
     long limited(long ttlMillis) {
-        KeyspaceSettings settings = keyspace.settings();
-        Reading reading = last.filter(known -> known.settings() == settings)
-                .orElseGet(() -> new Reading(settings, setting("maxTtlMillis")));
-        last = Optional.of(reading);
-        return reading.mostMillis() == 0 ? ttlMillis : Math.min(ttlMillis, reading.mostMillis());
+        long mostMillis = reading().mostMillis();
+        return mostMillis == 0 ? ttlMillis : Math.min(ttlMillis, mostMillis);
+    }
+
+    /** The TTL that the keyspace gives to a put without one, or 0. */
+    long ofPlainPut() {
+        Reading reading = reading();
+        return reading.defaultMillis() == 0 ? reading.mostMillis() : reading.defaultMillis();
     }
 
     /** The TTL that keeps a record for as long as possible. It overrides a default TTL. */
     long longest() {
         return setting("defaultTtlMillis") == 0 ? 0 : limited(MOST_MILLIS);
+    }
+
+    private Reading reading() {
+        KeyspaceSettings settings = keyspace.settings();
+        Reading reading = last.filter(known -> known.settings() == settings)
+                .orElseGet(() -> new Reading(settings, setting("maxTtlMillis"), setting("defaultTtlMillis")));
+        last = Optional.of(reading);
+        return reading;
     }
 
     /** A decorator of the keyspace that was written for an earlier release does not tell. The store then refuses a TTL that is too long. */

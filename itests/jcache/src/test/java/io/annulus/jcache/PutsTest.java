@@ -43,6 +43,17 @@ class PutsTest {
     }
 
     @Test
+    void anEternalPutOutlivesTheEntryThatItReplaces() {
+        ring.cache(1, PlacementTest.expiring(1_000)).put("k", 1);
+        ring.host.pass(2_000);
+
+        ring.cache(0).put("k", 2);
+
+        ring.host.pass(130_000);
+        assertEquals(2, ring.cache(0).get("k"));
+    }
+
+    @Test
     void anUpdateKeepsTheExpiryOfTheCreation() {
         Cache<Object, Object> cache = ring.cache(
                 0,
