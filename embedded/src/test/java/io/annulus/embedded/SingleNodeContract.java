@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.annulus.api.Context;
 import io.annulus.api.Expected;
 import io.annulus.api.Guarantee;
 import io.annulus.api.Keyspace;
@@ -70,8 +71,8 @@ abstract class SingleNodeContract {
     @Test
     void blindWritesBecomeSiblingsUntilAContextReplacesThem() {
         byte[] key = bytes("siblings");
-        await(causal.put(key, TEA));
-        await(causal.put(key, MILK));
+        await(causal.put(key, TEA, WriteOptions.replacing(Context.NONE)));
+        await(causal.put(key, MILK, WriteOptions.replacing(Context.NONE)));
         ReadResult both = await(causal.get(key));
         assertEquals(2, both.values().size());
 

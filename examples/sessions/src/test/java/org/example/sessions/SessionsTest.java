@@ -18,7 +18,7 @@ class SessionsTest {
     private static final Duration HALF_AN_HOUR = Duration.ofMinutes(30);
 
     @RegisterExtension
-    final AnnulusExtension annulus = AnnulusExtension.cluster(3).keyspace("sessions", KeyspaceMode.LAST_WRITE_WINS);
+    final AnnulusExtension annulus = AnnulusExtension.cluster(3).keyspace("sessions", KeyspaceMode.CAUSAL);
 
     @Test
     void sessionEndsWithItsTime(TestCluster cluster, Keyspace keyspace) {

@@ -9,14 +9,14 @@ public interface Peer {
     String name();
 
     /**
-     * Reads a key at a quorum through this node, and returns its value, its siblings or an empty list.
+     * Reads a key through this node, and returns its value, its siblings or an empty list.
      *
      * @throws IllegalStateException if the read fails, with the node's error message
      */
     List<byte[]> get(String keyspace, byte[] key);
 
     /**
-     * Writes a value at a quorum through this node.
+     * Stores or overwrites a value through this node.
      *
      * @throws IllegalStateException if the write fails, with the node's error message
      */

@@ -1,9 +1,11 @@
 package io.annulus.testkit;
 
 import io.annulus.api.Annulus;
+import io.annulus.api.Context;
 import io.annulus.api.Keyspace;
 import io.annulus.api.KeyspaceMode;
 import io.annulus.api.KeyspaceSettings;
+import io.annulus.api.WriteOptions;
 import io.annulus.api.WriteResult;
 import io.annulus.api.cluster.NodeId;
 import io.annulus.api.runtime.Completion;
@@ -198,7 +200,7 @@ public final class TestCluster implements AutoCloseable {
     }
 
     /**
-     * Creates siblings of a key, as concurrent clients would: it puts each value without a context, through the nodes in turn.
+     * Creates siblings of a key, as clients in conflict would: it adds each value with {@link Context#NONE}, through the nodes in turn.
      *
      * @throws IllegalArgumentException if the keyspace is not causal, and so has no siblings
      */
@@ -217,7 +219,9 @@ public final class TestCluster implements AutoCloseable {
                     nodes.get(at),
                     at,
                     keyspace(keyspace).settings());
-            CompletableFuture<WriteResult> put = faultless.put(key, values[i]).toCompletableFuture();
+            CompletableFuture<WriteResult> put = faultless
+                    .put(key, values[i], WriteOptions.replacing(Context.NONE))
+                    .toCompletableFuture();
             driven.await(put::isDone);
             put.getNow(null);
         }

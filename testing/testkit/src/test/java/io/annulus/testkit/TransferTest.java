@@ -220,6 +220,25 @@ class TransferTest {
         assertEquals(Map.of(), contents(target, "causal"));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"causal", "latest"})
+    void valuesThatWerePassedOverAreNotImported(String name) throws IOException, InterruptedException {
+        source.isolate(1);
+        TypedMap.of(source.keyspace("causal", 2), Codecs.STRING, Codecs.LONG, Siblings.error())
+                .putAll(Map.of("put", 1L, "deleted", 1L));
+        source.advance(Duration.ofSeconds(10));
+        TypedMap<String, Long> cutOff = map(source, "causal").with(WriteOptions.acks(1));
+        cutOff.put("put", 2L);
+        cutOff.remove("deleted");
+        source.heal();
+        source.awaitAllUp();
+        source.advance(Duration.ofSeconds(30));
+
+        importInto(target, name, export("causal"), Import.Existing.OVERWRITE);
+
+        assertEquals(Map.of("put", 2L), contents(target, name));
+    }
+
     @Test
     void valuesMoveBetweenModesButSiblingsAreNotPickedSilently() throws IOException, InterruptedException {
         map(source, "latest").put("a", 1L);

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.annulus.api.Context;
 import io.annulus.api.Keyspace;
 import io.annulus.api.ReadOptions;
 import io.annulus.api.WriteOptions;
@@ -112,9 +113,25 @@ class CommandsTest extends OnOneNode {
     }
 
     @Test
+    void racingSetsLeaveOneValue() throws IOException {
+        RawClient other = connect(server.port());
+        client.expect("SELECT 1 -> +OK");
+        other.expect("SELECT 1 -> +OK");
+        for (int round = 0; round < 50; round++) {
+            client.send(List.of("SET raced one"));
+            other.send(List.of("SET raced other"));
+            assertEquals(List.of("+OK", "+OK"), List.of(client.reply(), other.reply()));
+
+            String value = client.call("GET raced");
+            assertTrue(List.of("one", "other").contains(value), value);
+            assertEquals(value, other.call("GET raced"));
+        }
+    }
+
+    @Test
     void siblingsAreAnErrorOrCounted() throws IOException {
         Stream.of("old", "new").forEach(value -> node.keyspace("default")
-                .put(bytes("s"), bytes(value))
+                .put(bytes("s"), bytes(value), WriteOptions.replacing(Context.NONE))
                 .toCompletableFuture()
                 .join());
         client.expect("SELECT 1 -> +OK", "GET s -> -SIBLINGS", "MGET s -> -SIBLINGS", "EXISTS s -> :1");

@@ -4,8 +4,8 @@ import io.annulus.api.Annulus;
 import io.annulus.api.Keyspace;
 import io.annulus.api.KeyspaceMode;
 import io.annulus.api.KeyspaceSettings;
-import io.annulus.api.ReadOptions;
-import io.annulus.api.WriteOptions;
+import io.annulus.api.ReadResult;
+import io.annulus.api.Sibling;
 import io.annulus.api.cluster.Endpoint;
 import io.annulus.embedded.AnnulusConfig;
 import io.annulus.embedded.AnnulusNode;
@@ -18,6 +18,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Collectors;
 
@@ -73,13 +74,14 @@ public final class PeerMain {
             Keyspace keyspace = node.keyspace(words[1]);
             byte[] key = HEX.parseHex(words[2]);
             if (words[0].equals("put")) {
-                keyspace.put(key, HEX.parseHex(words[3]), WriteOptions.quorum())
-                        .toCompletableFuture()
-                        .join();
+                keyspace.put(key, HEX.parseHex(words[3])).toCompletableFuture().join();
                 return "ok ";
             }
-            return keyspace.get(key, ReadOptions.quorum()).toCompletableFuture().join().values().stream()
-                    .map(HEX::formatHex)
+            List<Sibling> current = keyspace.get(key).toCompletableFuture().join() instanceof ReadResult.Found found
+                    ? found.siblings()
+                    : List.of();
+            return current.stream()
+                    .map(sibling -> HEX.formatHex(sibling.value()))
                     .collect(Collectors.joining(",", "ok ", ""));
         } catch (CompletionException e) {
             return "error " + e.getCause().getMessage();

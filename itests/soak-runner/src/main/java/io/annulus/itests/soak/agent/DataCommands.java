@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.annulus.api.Keyspace;
 import io.annulus.api.Lease;
 import io.annulus.api.ReadResult;
+import io.annulus.api.Sibling;
 import io.annulus.api.WriteOptions;
 import io.annulus.api.WriteResult;
 import java.nio.ByteBuffer;
@@ -46,8 +47,8 @@ final class DataCommands {
                 written(keyspace.put(
                         key,
                         value(key, Long.parseLong(arguments.get(2)), Integer.parseInt(arguments.get(3))),
-                        WriteOptions.overwriting().withTtlMillis(Long.parseLong(arguments.get(4)))));
-            case "delete" -> written(keyspace.delete(key, WriteOptions.overwriting()));
+                        WriteOptions.defaults().withTtlMillis(Long.parseLong(arguments.get(4)))));
+            case "delete" -> written(keyspace.delete(key));
             case "increment" -> written(keyspace.counter(key).increment(1));
             case "count" ->
                 keyspace.counter(key)
@@ -79,7 +80,8 @@ final class DataCommands {
 
     private static List<?> versions(byte[] key, ReadResult read) {
         List<Object> fields = new ArrayList<>(List.of(read.receipt().guarantee()));
-        for (byte[] value : read.values()) {
+        for (Sibling sibling : read instanceof ReadResult.Found found ? found.siblings() : List.<Sibling>of()) {
+            byte[] value = sibling.value();
             long version =
                     value.length < Long.BYTES ? -1 : ByteBuffer.wrap(value).getLong();
             fields.add(version >= 0 && Arrays.equals(value, value(key, version, value.length)) ? version : -1);

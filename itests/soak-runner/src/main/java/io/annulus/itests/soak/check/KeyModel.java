@@ -4,10 +4,8 @@ import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
-import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** What a strict read may return for a key that has one sequential writer. Versions are positive and rise. One thread. */
@@ -18,23 +16,12 @@ public final class KeyModel {
     /** A write with an unknown outcome may overtake the writes that end within this time: twice the request timeout. */
     private static final long OVERTAKE_MILLIS = 10_000;
 
-    /** The store's default limit of siblings. */
     private static final int MAX_UNCERTAIN = 64;
 
     private record Write(long version, Ending ending, long millis) {}
 
-    private final boolean keepsSiblings;
     private final Deque<Write> uncertain = new ArrayDeque<>();
-
-    /** Versions that may remain beside a later one, with the time after whose hints a strict write replaces them. */
-    private final NavigableMap<Long, Long> siblings = new TreeMap<>();
-
     private long certain = ABSENT;
-    private long lastDeliveredMillis;
-
-    public KeyModel(boolean keepsSiblings) {
-        this.keepsSiblings = keepsSiblings;
-    }
 
     /** False while 64 writes are uncertain. */
     public boolean hasRoom() {
@@ -45,17 +32,13 @@ public final class KeyModel {
         Write write = new Write(version, ending, endMillis);
         if (ending == Ending.STRICT) {
             confirm(write);
-            siblings.values().removeIf(millis -> millis < lastDeliveredMillis);
         } else if (ending != Ending.REFUSED) {
             uncertain.add(write);
-            allowSibling(version, ending == Ending.WEAK ? endMillis : Long.MAX_VALUE);
-            allowSibling(certain, Long.MIN_VALUE);
         }
     }
 
     /** @param deliveredMillis all writes that ended before this time had reached their owners when the read began */
     public Optional<Violation> read(List<Long> versions, long deliveredMillis) {
-        lastDeliveredMillis = deliveredMillis;
         Write last = uncertain.peekLast();
         if (last != null && last.ending == Ending.WEAK && last.millis < deliveredMillis) {
             confirm(last);
@@ -69,18 +52,11 @@ public final class KeyModel {
         if (!latest.contains(ABSENT) && Collections.disjoint(latest, versions)) {
             return Violation.of(Violation.LOST, text);
         }
-        latest.addAll(siblings.keySet());
         return latest.containsAll(versions) ? Optional.empty() : Violation.of(Violation.RESURRECTED, text);
     }
 
     private void confirm(Write write) {
         certain = write.version;
         uncertain.removeIf(earlier -> earlier.ending == Ending.WEAK || earlier.millis < write.millis - OVERTAKE_MILLIS);
-    }
-
-    private void allowSibling(long version, long millis) {
-        if (keepsSiblings && siblings.putIfAbsent(version, millis) == null && siblings.size() > MAX_UNCERTAIN) {
-            siblings.pollFirstEntry();
-        }
     }
 }

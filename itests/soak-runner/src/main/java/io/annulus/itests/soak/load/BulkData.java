@@ -42,7 +42,7 @@ public final class BulkData {
         if (read.ending() != Ending.STRICT) {
             return false;
         }
-        KeyModel key = new KeyModel(false);
+        KeyModel key = new KeyModel();
         key.wrote(VERSION, Ending.STRICT, 0);
         caller.judge("bulk keys", read, keyspace(number) + "/bulk-" + number, key.read(read.numbers(), 0));
         return true;

@@ -68,10 +68,7 @@ final class ExpiringKeys implements Workload {
         Reply read = caller.call("get", keyspace, prefix + number);
         if (read.ending().succeeded()) {
             caller.judge(
-                    "expired keys",
-                    read,
-                    keyspace + "/" + prefix + number,
-                    new KeyModel(false).read(read.numbers(), 0));
+                    "expired keys", read, keyspace + "/" + prefix + number, new KeyModel().read(read.numbers(), 0));
         }
     }
 
@@ -79,7 +76,7 @@ final class ExpiringKeys implements Workload {
         long delivered = caller.deliveredMillis();
         Reply read = caller.call("get", keyspace, prefix + put.number);
         if (read.ending() == Ending.STRICT && now().mostMillisSince(put.start) < TTL_MILLIS - SLACK_MILLIS) {
-            KeyModel key = new KeyModel(false);
+            KeyModel key = new KeyModel();
             key.wrote(1, put.ending, put.end.steadyMillis());
             caller.judge(
                     "unexpired keys", read, keyspace + "/" + prefix + put.number, key.read(read.numbers(), delivered));

@@ -2,7 +2,6 @@ package io.annulus.itests.soak.load;
 
 import io.annulus.itests.soak.check.Ending;
 import io.annulus.itests.soak.check.KeyModel;
-import io.annulus.itests.soak.cluster.Cluster;
 import io.annulus.itests.soak.cluster.Reply;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -24,9 +23,7 @@ final class Overwrites implements Workload {
         this.keyspace = keyspace;
         this.prefix = prefix;
         this.valueBytes = valueBytes;
-        keys = Stream.generate(() -> new KeyModel(keyspace.equals(Cluster.CAUSAL)))
-                .limit(count)
-                .toList();
+        keys = Stream.generate(KeyModel::new).limit(count).toList();
     }
 
     @Override

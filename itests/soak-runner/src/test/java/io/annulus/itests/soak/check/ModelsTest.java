@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class ModelsTest {
     private static final String FINE = "fine";
 
-    private final KeyModel key = new KeyModel(true);
+    private final KeyModel key = new KeyModel();
 
     @Test
     void anAgeIsUncertainOnlyByTheJumpOfTheClock() {
@@ -52,7 +52,7 @@ class ModelsTest {
         assertEquals(List.of(FINE, FINE, Violation.LOST), List.of(read(1L), read(2L), read()));
 
         key.wrote(3, Ending.STRICT, 60_000);
-        assertEquals(List.of(FINE, Violation.LOST), List.of(read(2L, 3L), read(2L)));
+        assertEquals(List.of(FINE, Violation.LOST), List.of(read(3L), read(2L)));
     }
 
     @Test
