@@ -51,7 +51,7 @@ final class KeyReads {
         if (uses.contains(Use.VALUE)) {
             if (!call.client.server.config().commands().readsNewest()) {
                 throw new Refusal("SIBLINGS The key has " + found.siblings().size()
-                        + " concurrent values. Replace them with SET, or set siblings = newest in annulus.resp.");
+                        + " values in conflict. Replace them with SET, or set siblings = newest in annulus.resp.");
             }
             call.client.server.statistics().resolvedReads.incrementAndGet();
         }

@@ -42,11 +42,11 @@ final class OperationMetrics {
                     one(annulus -> annulus.status().load().extraReads())),
             counter(
                     "annulus_writes_discarded",
-                    "Acknowledged writes that were already superseded by a later write.",
+                    "Writes that lost to a later write that had not seen them.",
                     one(annulus -> annulus.status().load().discarded())),
             counter(
                     "annulus_map_siblings_discarded",
-                    "Values of concurrent writes that a typed map passed over when it resolved siblings.",
+                    "Values in conflict that a typed map discarded when it picked one sibling.",
                     of(annulus -> annulus.mapLosses().stream()
                             .map(losses -> Sample.of(losses.siblings(), "keyspace", losses.keyspace())))),
             counter(

@@ -119,7 +119,7 @@ class RateBenchmark {
     private Turn turn(Keyspace keyspace, int port, Cell cell) throws Exception {
         Function<byte[], CompletionStage<?>> call = cell.command().equals("get")
                 ? keyspace::get
-                : key -> keyspace.put(key, value, WriteOptions.overwriting());
+                : key -> keyspace.put(key, value);
         IntFunction<CompletionStage<Boolean>> operation =
                 slot -> call.apply(keys[ThreadLocalRandom.current().nextInt(KEYS)])
                         .thenApply(result -> true)

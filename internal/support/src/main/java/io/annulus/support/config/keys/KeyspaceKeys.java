@@ -40,16 +40,16 @@ public final class KeyspaceKeys {
                     },
                     text -> text),
             "causal",
-            "How concurrent writes to a key are resolved. causal keeps them as siblings; last-write-wins "
-                    + "keeps the one with the later timestamp; linearizable orders all operations by consensus "
+            "How concurrent writes to a key are resolved. causal returns the latest put and keeps the values that it did not see; last-write-wins "
+                    + "keeps only the one with the later timestamp; linearizable orders all operations by consensus "
                     + "and offers compare-and-set. It cannot change once the keyspace has data.");
 
     public static final Setting<Optional<String>> MERGE = FILE.declare(
             "merge",
             Types.optional(Types.text(255)),
             "",
-            "Name of the MergeFunction with which reads resolve siblings, in a causal keyspace. If empty,"
-                    + " reads return the siblings.");
+            "Name of the MergeFunction with which reads resolve siblings, in a causal keyspace. With one,"
+                    + " a put adds its value instead of overwriting.");
 
     public static final Setting<Integer> COPIES = FILE.declare(
             "copies",
@@ -89,7 +89,7 @@ public final class KeyspaceKeys {
             "maxSiblings",
             Types.ints(Unit.COUNT, 1, 10_000),
             "64",
-            "Maximum number of siblings of a key. Further puts without a context are refused.");
+            "Maximum number of siblings of a key. Further puts that would add one are refused, but an overwrite never is.");
 
     public static final Setting<Integer> MAX_VERSIONS_BEHIND = FILE.declare(
             "maxVersionsBehind",

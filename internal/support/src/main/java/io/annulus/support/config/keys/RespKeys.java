@@ -38,7 +38,7 @@ public final class RespKeys {
             "siblings",
             Types.choice(new String[] {"error", "newest"}, name -> name),
             "error",
-            "What a read returns for a key with concurrent values: an error, or the newest value by the writers' clocks.");
+            "What a read returns for a key whose values are in conflict, which SET never causes: an error, or the newest value by the writers' clocks.");
 
     public static final Setting<Boolean> ALLOW_NON_ATOMIC = FILE.declare(
             "allow.non.atomic.multi.key",
