@@ -139,7 +139,8 @@ final class QuorumImporter extends Importer {
     private static String conflict(byte[] key) {
         return "The counts of key " + HexFormat.of().formatHex(key)
                 + " (hexadecimal) cannot be merged exactly, because an earlier release has retired writers of"
-                + " the stored or the imported state. The key was not applied. Note its value and delete it,"
+                + " the stored or the imported state. The key was not applied. Note its value and delete it"
+                + " with the context of a read (kv:delete --context),"
                 + " repeat the import, and then correct the imported value with an increment.";
     }
 }

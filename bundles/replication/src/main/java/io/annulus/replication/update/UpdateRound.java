@@ -147,7 +147,11 @@ final class UpdateRound extends Underway {
         WriteResult earlier = new WriteResult(
                 written.dot(),
                 written.siblings(),
-                basis.read().result().context(),
+                // In a last-write-wins keyspace it is empty, and carries the timestamp for which a region can be
+                // awaited.
+                written.context().isNone()
+                        ? written.context()
+                        : basis.read().result().context(),
                 written.discarded(),
                 written.receipt());
         List<PendingUpdate> applied = result.applied();
