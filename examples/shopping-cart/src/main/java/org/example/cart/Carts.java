@@ -27,8 +27,13 @@ public final class Carts {
         this.carts = carts;
     }
 
-    /** Sets how many pieces of an article a customer wants; 0 takes it out. Setting the same again does no harm. */
+    /** Sets how many pieces of an article a customer wants; 0 takes it out. */
     public CompletionStage<WriteResult> set(String customer, String article, int number) {
+        // The first try can time out at a node that has just been cut off. Setting the same again does no harm.
+        return update(customer, article, number).exceptionallyCompose(failure -> update(customer, article, number));
+    }
+
+    private CompletionStage<WriteResult> update(String customer, String article, int number) {
         return carts.update(
                 customer.getBytes(UTF_8),
                 siblings ->

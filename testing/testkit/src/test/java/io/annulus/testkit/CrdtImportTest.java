@@ -58,7 +58,7 @@ class CrdtImportTest {
         assertInstanceOf(LimitExceededException.class, merge(record).failure().orElseThrow());
         assertEquals(80, count());
 
-        await(keyspace.delete(KEY, WriteOptions.overwriting()));
+        await(keyspace.delete(KEY, replacingWhatIsRead()));
         merge(record).orElseThrow();
         assertEquals(30, count());
     }
@@ -68,7 +68,7 @@ class CrdtImportTest {
         await(keyspace.counter(KEY).increment(new Increment(foldableWriter(), 1, 80)));
         byte[] seen = stored().record();
         byte[] foreign = counterOf(42, 5);
-        await(keyspace.put(KEY, counterOf(SUM, 80), WriteOptions.overwriting()));
+        await(keyspace.put(KEY, counterOf(SUM, 80), replacingWhatIsRead()));
 
         merge(seen).orElseThrow();
         merge(versioning.delta(NONE, stamp(9), Optional.of(foreign))).orElseThrow();
@@ -105,6 +105,11 @@ class CrdtImportTest {
                 .forEach(KeyResult::orElseThrow);
 
         assertEquals(2_000 + increments, count());
+    }
+
+    /** A plain write would also win over the older records that are merged later. */
+    private WriteOptions replacingWhatIsRead() {
+        return WriteOptions.replacing(await(keyspace.get(KEY)).context());
     }
 
     private byte[] counterOf(long writer, long sum) {

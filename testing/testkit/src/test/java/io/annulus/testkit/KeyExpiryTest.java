@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.annulus.api.AnnulusException;
+import io.annulus.api.Context;
 import io.annulus.api.Expected;
 import io.annulus.api.Expiry;
 import io.annulus.api.Keyspace;
@@ -149,14 +150,15 @@ class KeyExpiryTest {
     @Test
     void aKeyLastsAsLongAsItsLastSibling() {
         Keyspace data = create("causal");
-        Dot late = await(data.withExpiry(Expiry.at(END)).put(KEY, ONE)).dot();
-        Dot early = await(data.withExpiry(Expiry.at(END.minusSeconds(1))).put(KEY, ONE))
+        WriteOptions adding = WriteOptions.replacing(Context.NONE);
+        Dot late = await(data.withExpiry(Expiry.at(END)).put(KEY, ONE, adding)).dot();
+        Dot early = await(data.withExpiry(Expiry.at(END.minusSeconds(1))).put(KEY, ONE, adding))
                 .dot();
         assertEquals(Map.of(late, END, early, END.minusSeconds(1)), read().expiries());
         map(data).with(Expiry.keep()).put("k", "v");
         assertEquals(Optional.of(END), map(data).expiryOf("k"));
 
-        await(data.withExpiry(Expiry.never()).put(KEY, ONE));
+        await(data.withExpiry(Expiry.never()).put(KEY, ONE, adding));
         assertEquals(Optional.empty(), read().expiry());
     }
 

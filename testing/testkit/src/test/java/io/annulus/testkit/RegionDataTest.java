@@ -32,7 +32,7 @@ class RegionDataTest extends RegionsFixture {
     private static final Duration SOON = Duration.ofSeconds(3);
 
     @Test
-    void writesOnBothSidesOfACutBecomeSiblingsAndCountersAddUp() {
+    void writesOnBothSidesOfACutAreKeptAndCountersAddUp() {
         regions.link("east", "west", "carts");
         regions.cut("east", "west");
         put(east, "carts", "a", "tea");
@@ -199,9 +199,8 @@ class RegionDataTest extends RegionsFixture {
     void siblingsThatExceedOneMessageArriveWhole() {
         regions.link("east", "west", "carts");
         regions.cut("east", "west");
-        IntStream.range(0, 6)
-                .forEach(i -> put(
-                        i < 3 ? east : west, "carts", "a", Integer.toString(i).repeat(1 << 20)));
+        IntStream.range(0, 6).forEach(i -> (i < 3 ? east : west)
+                .plantSiblings("carts", bytes("a"), bytes(Integer.toString(i).repeat(1 << 20))));
         regions.heal();
         regions.awaitInSync();
         TestCluster north = regions.add("north", 1, KEYSPACES);

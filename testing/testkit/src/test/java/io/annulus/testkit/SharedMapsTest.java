@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.annulus.api.Annulus;
 import io.annulus.api.KeyspaceMode;
 import io.annulus.api.KeyspaceSettings;
+import io.annulus.api.ReadOptions;
+import io.annulus.api.WriteOptions;
 import io.annulus.api.admin.MapLosses;
 import io.annulus.api.admin.Problem;
 import io.annulus.api.map.Codecs;
@@ -25,7 +27,6 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Typed maps that share a key with other callers, or a keyspace with other maps. */
@@ -52,41 +53,38 @@ class SharedMapsTest {
         assertEquals(List.of(), reports());
     }
 
-    @ParameterizedTest
-    @CsvSource({"causal, 1", "causal, 3", "latest, 1", "latest, 3"})
-    void lostComputesAreReported(String keyspace, int nodes) {
-        for (int round = 0; round < 20; round++) {
-            together(3, i -> increment(map(keyspace, 1 + i % nodes, Siblings.newest())));
-        }
+    @Test
+    void aComputeThatDiscardsOneOfAnotherSideIsReported() {
+        computeOnBothSidesOfAPartition();
 
-        assertTrue(map(keyspace, 1, Siblings.newest()).get("k").orElseThrow() < 60);
-        assertTrue(reports().stream().anyMatch(text -> text.contains("'" + keyspace + "'")));
+        together(1, i -> increment(map("causal", 1, Siblings.newest())));
+
+        assertEquals(Optional.of(2L), map("causal", 1, Siblings.error()).get("k"));
+        assertTrue(first().mapLosses().contains(new MapLosses("causal", 0, 1)));
+        assertTrue(reports().stream().anyMatch(text -> text.contains("'causal'")));
     }
 
     @Test
     void aLossCountsOnceThoughTheSiblingsAreEqualAndReadAgain() {
-        together(2, i -> increment(map("causal", 1 + i, Siblings.newest())));
+        computeOnBothSidesOfAPartition();
 
         TypedMap<String, Long> oldest = map("causal", 1, values -> values.get(0));
         oldest.get("k");
         oldest.getAll(List.of("k"));
 
         assertEquals(Map.of("k", 1L), entries(oldest));
-        assertTrue(first().mapLosses().contains(new MapLosses("causal", 1, 1)));
+        assertTrue(first().mapLosses().contains(new MapLosses("causal", 1, 0)));
     }
 
     @Test
-    void concurrentPutsMergesAndComputesInSequenceLoseNoUpdate() {
-        cluster.plantSiblings("causal", Codecs.STRING.encode("put"), Codecs.LONG.encode(1L), Codecs.LONG.encode(2L));
+    void concurrentPutsAndMergedConflictsAreNoLoss() {
+        together(3, i -> map("causal", 1 + i, Siblings.newest()).async().put("put", 1L));
         map("causal", 1, Siblings.newest()).get("put");
-        for (int round = 0; round < 3; round++) {
-            together(3, i -> increment(map("causal", 1 + i, Siblings.merge(Math::max))));
-            together(1, i -> increment(map("latest", 1, Siblings.newest())));
-            map("latest", 1, Siblings.newest()).remove("k");
-        }
+        computeOnBothSidesOfAPartition();
+
+        together(1, i -> increment(map("causal", 1, Siblings.merge(Math::max))));
 
         assertEquals(List.of(), reports());
-        assertTrue(first().mapLosses().contains(new MapLosses("causal", 1, 0)));
     }
 
     @ParameterizedTest
@@ -122,6 +120,19 @@ class SharedMapsTest {
         assertThrows(IllegalArgumentException.class, () -> unnamed.get(stored));
         assertThrows(IllegalArgumentException.class, () -> named("causal", 1, ""));
         assertThrows(IllegalArgumentException.class, () -> named("causal", 1, "n".repeat(129)));
+    }
+
+    private void computeOnBothSidesOfAPartition() {
+        cluster.isolate(1);
+        cluster.advance(Duration.ofSeconds(10));
+        together(
+                2,
+                i -> increment(map("causal", 1 + i, Siblings.error())
+                        .with(ReadOptions.one())
+                        .with(WriteOptions.acks(1))));
+        cluster.heal();
+        cluster.awaitAllUp();
+        cluster.advance(Duration.ofSeconds(30));
     }
 
     private Annulus first() {

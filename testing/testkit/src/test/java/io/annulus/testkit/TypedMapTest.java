@@ -107,7 +107,7 @@ class TypedMapTest {
 
         Receipt receipt = map("causal", 1).with(WriteOptions.acks(1)).put("a", 2L);
 
-        assertEquals(1, receipt.fallbacks());
+        assertEquals(Guarantee.EVENTUAL, receipt.guarantee());
         cluster.heal();
         cluster.awaitAllUp();
         assertEquals(Optional.of(2L), map("causal", 2).with(ReadOptions.all()).get("a"));

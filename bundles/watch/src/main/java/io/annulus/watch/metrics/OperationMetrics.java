@@ -46,12 +46,12 @@ final class OperationMetrics {
                     one(annulus -> annulus.status().load().discarded())),
             counter(
                     "annulus_map_siblings_discarded",
-                    "Values in conflict that a typed map discarded when it picked one sibling.",
+                    "Values in conflict that a read of a typed map left out when it picked one sibling.",
                     of(annulus -> annulus.mapLosses().stream()
                             .map(losses -> Sample.of(losses.siblings(), "keyspace", losses.keyspace())))),
             counter(
                     "annulus_map_computes_lost",
-                    "Concurrent writes discarded on keys that this node changes with TypedMap.compute.",
+                    "Values in conflict that TypedMap.compute replaced without merging them.",
                     of(annulus -> annulus.mapLosses().stream()
                             .map(losses -> Sample.of(losses.computes(), "keyspace", losses.keyspace())))));
 

@@ -2,7 +2,6 @@ package io.annulus.itests.cluster;
 
 import io.annulus.api.AnnulusException;
 import io.annulus.api.Keyspace;
-import io.annulus.api.admin.MapLosses;
 import io.annulus.api.map.Codecs;
 import io.annulus.api.map.Siblings;
 import io.annulus.api.map.TypedMap;
@@ -55,7 +54,7 @@ public final class ComputingNode implements ChildProgram.Commands {
             case "counts" -> map.get(KEY).orElse(ZEROS);
             case "losses" ->
                 Long.toString(node.annulus().mapLosses().stream()
-                        .mapToLong(MapLosses::siblings)
+                        .mapToLong(losses -> losses.siblings() + losses.computes())
                         .sum());
             case "owner" -> firstOwner();
             default -> throw new IllegalArgumentException("Unknown command '" + request + "'.");

@@ -117,9 +117,8 @@ class RateBenchmark {
     }
 
     private Turn turn(Keyspace keyspace, int port, Cell cell) throws Exception {
-        Function<byte[], CompletionStage<?>> call = cell.command().equals("get")
-                ? keyspace::get
-                : key -> keyspace.put(key, value);
+        Function<byte[], CompletionStage<?>> call =
+                cell.command().equals("get") ? keyspace::get : key -> keyspace.put(key, value);
         IntFunction<CompletionStage<Boolean>> operation =
                 slot -> call.apply(keys[ThreadLocalRandom.current().nextInt(KEYS)])
                         .thenApply(result -> true)
