@@ -56,7 +56,7 @@ final class OutageFigures implements Measurement {
         return operation.isOk()
                 || operation
                         .answer()
-                        .filter(answer -> answer.error().equals(Answer.HOLDERS_UNKNOWN))
+                        .filter(answer -> answer.error().equals(Answer.HOLDERS_UNKNOWN) || answer.error().equals(Answer.REPEATED))
                         .isPresent();
     }
 

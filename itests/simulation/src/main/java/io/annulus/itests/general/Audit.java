@@ -50,7 +50,7 @@ final class Audit {
                     .ifPresent(call -> call.send(
                             any -> Reads.fetch(call, key, call.fullRead()),
                             seen -> {
-                                stage.ledger.judge(call, how, key, seen.values(), fact -> true);
+                                stage.ledger.judge(call, how, key, seen, fact -> true);
                                 found.put(key, seen.values());
                                 open.remove(key);
                             },

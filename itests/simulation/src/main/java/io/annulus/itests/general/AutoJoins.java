@@ -83,7 +83,7 @@ final class AutoJoins {
         stage.spaces.forEach(space -> keys.keySet().removeIf(key -> key.startsWith(space.setting(""))));
         keys.put("join", "auto");
         node.node().stop();
-        node.configure(Settings.wiring(keys), region.settings.upkeep());
+        node.configure(region.settings.wiring(keys), region.settings.upkeep());
         node.node().restart();
         stage.pause(4_000, 12_000);
     }

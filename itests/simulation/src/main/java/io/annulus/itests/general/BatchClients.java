@@ -1,6 +1,5 @@
 package io.annulus.itests.general;
 
-import io.annulus.api.Context;
 import io.annulus.api.Keyspace;
 import io.annulus.api.WriteOptions;
 import io.annulus.api.WriteResult;
@@ -39,8 +38,8 @@ final class BatchClients implements Workload {
                     .distinct()
                     .toList();
             switch (call.mayWrite() ? stage.random.nextInt(8) : -1) {
-                case 0 -> put(call, keys, call.anyWrite());
-                case 1, 2 -> put(call, keys, call.anyWrite().withContext(Context.CURRENT));
+                case 0 -> put(call, keys, call.adding(call.anyWrite()));
+                case 1, 2 -> put(call, keys, call.overwriting(call.anyWrite()));
                 case 3 -> {
                     if (stage.oneIn(8)) {
                         callers.begin(call, new KeyByKeyTruncation(call, overwrites, keys)::run);
@@ -68,9 +67,11 @@ final class BatchClients implements Workload {
     }
 
     private void put(Call call, List<Key> keys, WriteOptions options) {
-        boolean replaces = options.isOverwriting() || !call.space().isCausal();
+        boolean replaces = call.overwrites(options, true) || !call.space().isCausal();
         List<Overwrites.Pending> puts = keys.stream()
-                .map(key -> overwrites.begin(call, key, writes.newValue(), any -> replaces))
+                .map(key -> replaces
+                        ? overwrites.begin(call, key, writes.newValue())
+                        : overwrites.begin(call, key, writes.newValue(), any -> false))
                 .toList();
         List<Map.Entry<byte[], byte[]>> entries = puts.stream()
                 .map(put -> Map.entry(put.write.key.bytes(), put.value()))
@@ -89,7 +90,8 @@ final class BatchClients implements Workload {
         send(
                 call,
                 keys,
-                keyspace -> keyspace.deleteAll(namesOf(keys), call.anyWrite().withContext(Context.CURRENT)),
+                keyspace -> keyspace.deleteAll(
+                        namesOf(keys), stage.oneIn(2) ? call.anyWrite() : call.overwriting(call.anyWrite())),
                 (index, outcome) -> end(deletes.get(index), outcome));
     }
 

@@ -1,6 +1,7 @@
 package io.annulus.itests.general;
 
 import io.annulus.api.AnnulusException;
+import io.annulus.api.Context;
 import io.annulus.api.Guarantee;
 import io.annulus.api.Keyspace;
 import io.annulus.api.ReadOptions;
@@ -116,7 +117,7 @@ record Call(
         return (space == Space.DECIDED
                         ? ReadOptions.defaults()
                         : stage.anyOf(List.of(
-                                ReadOptions.one(), ReadOptions.quorum(), ReadOptions.quorum(), ReadOptions.atomic())))
+                                ReadOptions.one(), ReadOptions.quorum(), ReadOptions.defaults(), ReadOptions.atomic())))
                 .withTimeoutMillis(TIMEOUT_MILLIS);
     }
 
@@ -130,6 +131,24 @@ record Call(
                         ? WriteOptions.defaults()
                         : (stage.oneIn(3) ? WriteOptions.acks(1) : WriteOptions.quorum()).withSloppy(stage.oneIn(2)))
                 .withTimeoutMillis(TIMEOUT_MILLIS);
+    }
+
+    /** The options of a blind put, which is the default only with a merge function. */
+    WriteOptions adding(WriteOptions options) {
+        return space == Space.CAUSAL ? options.withContext(Context.NONE) : options;
+    }
+
+    /** The options of an overwrite, which is the default except for a put with a merge function. */
+    WriteOptions overwriting(WriteOptions options) {
+        return space == Space.MERGED || stage.oneIn(4) ? options.withContext(Context.CURRENT) : options;
+    }
+
+    /** Whether a write with these options replaces whatever a causal key holds. */
+    boolean overwrites(WriteOptions options, boolean isPut) {
+        return space.isCausal()
+                && (isPut && space == Space.MERGED
+                        ? options.context().equals(Context.CURRENT)
+                        : options.isOverwriting());
     }
 
     static Throwable causeOf(Throwable failure) {

@@ -5,8 +5,6 @@ import io.annulus.api.Merge;
 import io.annulus.api.ReadOptions;
 import io.annulus.api.WriteOptions;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -47,6 +45,8 @@ final class ContendingClients implements Workload {
                     for (int left = 1 + stage.random.nextInt(CALLS_PER_NODE); left > 0; left--) {
                         if (counts && increments < MOST_COUNTERS * Reads.DIGITS) {
                             increment(call, read, write);
+                        } else if (stage.ranks.drawsOverwrite(call) && stage.oneIn(3)) {
+                            writes.write(call, UPDATED, writes.newValue(), Set.of(), write, (same, result) -> {});
                         } else {
                             update(call, read, write);
                         }
@@ -68,28 +68,23 @@ final class ContendingClients implements Workload {
                     stage.met.add(Ingredient.CONTENTION);
                     stage.ledger.acknowledge(call, write, result.receipt());
                 },
-                failure -> failed(call, List.of(write), failure));
+                failure -> {
+                    stage.note(call + " failed to write " + write + ": " + failure);
+                    write.isRefused = failure.effect() == AnnulusException.Effect.NOT_APPLIED;
+                });
     }
 
-    /** Each call of the function is a write of its own. */
     private void update(Call call, ReadOptions read, WriteOptions options) {
-        List<Write> tries = new ArrayList<>();
-        Merge merge = values -> {
-            Write write = stage.ledger.begin(call, UPDATED, writes.newValue(), Call.texts(values));
-            tries.add(write);
-            return write.value.map(text -> text.getBytes(StandardCharsets.UTF_8));
-        };
+        Tries tries = new Tries(call, UPDATED);
+        Merge merge = values -> tries.begin(writes.newValue(), Call.texts(values))
+                .value
+                .map(text -> text.getBytes(StandardCharsets.UTF_8));
         call.send(
                 keyspace -> keyspace.update(UPDATED.bytes(), merge, read, options),
                 result -> {
                     stage.met.add(Ingredient.CONTENTION);
-                    stage.ledger.acknowledge(call, tries.get(tries.size() - 1), result.receipt());
+                    stage.ledger.acknowledge(call, tries.last(), result.receipt());
                 },
-                failure -> failed(call, tries, failure));
-    }
-
-    private void failed(Call call, List<Write> tries, AnnulusException failure) {
-        stage.note(call + " failed to write " + tries + ": " + failure);
-        tries.forEach(write -> write.isRefused = failure.effect() == AnnulusException.Effect.NOT_APPLIED);
+                tries::fail);
     }
 }

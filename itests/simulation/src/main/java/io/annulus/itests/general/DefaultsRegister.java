@@ -17,7 +17,7 @@ final class DefaultsRegister {
         Keyspace keyspace = turn.keyspace;
         byte[] key = Codecs.STRING.encode(turn.name);
         byte[] fresh = Codecs.LONG.encode(turn.fresh);
-        switch (turn.call.stage().random.nextInt(6)) {
+        switch (turn.call.stage().random.nextInt(7)) {
             case 0 -> turn.write(turn.fresh, () -> Blocking.await(keyspace.put(key, fresh)));
             case 1 ->
                 turn.writeIf(null, turn.fresh, () -> Blocking.await(keyspace.putIfAbsent(key, fresh))
@@ -35,7 +35,8 @@ final class DefaultsRegister {
             case 4 ->
                 turn.update(function -> Blocking.await(keyspace.update(
                         key, values -> Optional.of(Codecs.LONG.encode(function.apply(valueOf(values)))))));
-            default -> turn.read(() -> valueOf(Blocking.await(keyspace.get(key)).values()));
+            case 5 -> turn.write(null, () -> Blocking.await(keyspace.delete(key)));
+ default -> turn.read(() -> valueOf(Blocking.await(keyspace.get(key)).values()));
         }
     }
 

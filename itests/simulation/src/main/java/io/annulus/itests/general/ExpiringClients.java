@@ -12,7 +12,6 @@ import io.annulus.api.WriteResult;
 import io.annulus.testkit.wiring.SimulatedAnnulus;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -58,7 +57,9 @@ final class ExpiringClients implements Workload {
                     if (call.mayWrite() && stage.oneIn(4)) {
                         update(call, key, ttlMillis);
                     } else if (call.mayWrite() && stage.oneIn(6)) {
-                        put(call, key, ttlMillis, Set.of(), call.anyWrite());
+                        put(call, key, ttlMillis, Set.of(), call.adding(call.anyWrite()));
+                    } else if (stage.ranks.drawsOverwrite(call) && stage.oneIn(2)) {
+                        put(call, key, ttlMillis, Set.of(), call.overwriting(call.anyWrite()));
                     } else {
                         read(call, key, ttlMillis);
                     }
@@ -72,7 +73,12 @@ final class ExpiringClients implements Workload {
             Set<String> shown = Call.texts(result.values());
             stage.note(call + " read " + key + " = " + shown + " until " + timed.expiry() + ": "
                     + result.receipt().summary());
-            stage.ledger.judge(call, "a read", key, shown, fact -> fact.overlaps() && Call.overlaps(result.receipt()));
+            stage.ledger.judge(
+                    call,
+                    "a read",
+                    key,
+                    Reads.seen(call, result),
+                    fact -> fact.overlaps() && Call.overlaps(result.receipt()));
             judgeExpiries(call, key, timed, startMillis);
             Call.at(stage, call.region(), call.node(), key.space())
                     .filter(next -> call.isCurrent() && next.mayWrite() && stage.oneIn(2))
@@ -101,7 +107,7 @@ final class ExpiringClients implements Workload {
     }
 
     private void put(Call call, Key key, long ttlMillis, Set<String> seen, WriteOptions options) {
-        Write write = stage.ledger.begin(call, key, writes.newValue(), seen);
+        Write write = writes.begin(call, key, writes.newValue(), seen, options);
         long expiryMillis = stage.expiries.nowMillis() + ttlMillis;
         int kind = stage.random.nextInt(8);
         Function<Keyspace, CompletionStage<WriteResult>> request;
@@ -127,27 +133,30 @@ final class ExpiringClients implements Workload {
         });
     }
 
-    /** Each call of the function is a write of its own. An update that finds a value must keep an earlier expiry. */
+    /** An update that finds a value must keep an earlier expiry, if it says so or has no TTL. */
     private void update(Call call, Key key, long ttlMillis) {
-        List<Write> tries = new ArrayList<>();
+        Tries tries = new Tries(call, key);
+        // The operator may set a default TTL at any time.
+        boolean hasTtl = !Ranks.areInForce(call) || stage.plan.has(Ingredient.KEYSPACE_SET) || stage.oneIn(2);
         Merge function = values -> {
-            Write write = stage.ledger.begin(call, key, writes.newValue(), Call.texts(values));
-            stage.note(call + " updates " + Call.texts(values) + " to " + write);
-            tries.add(write);
+            Write write = tries.begin(writes.newValue(), Call.texts(values));
+
             stage.expiries.kept(write);
-            if (values.isEmpty()) {
+            if (values.isEmpty() && hasTtl) {
                 stage.expiries.after(write, ttlMillis);
+            } else if (values.isEmpty() && GreatestTtls.millisOf(stage.plan, key.space()) == 0) {
+                stage.expiries.at(write, Expiries.NEVER);
             }
             return Optional.of(bytesOf(write));
         };
         call.send(
-                keyspace -> keyspace.withExpiry(Expiry.keep())
+                keyspace -> (hasTtl ? keyspace.withExpiry(Expiry.keep()) : keyspace)
                         .update(
                                 key.bytes(),
                                 function,
                                 call.anyRead(),
-                                call.anyWrite().withTtlMillis(ttlMillis)),
-                result -> acknowledge(call, tries.get(tries.size() - 1), result));
+                                hasTtl ? call.anyWrite().withTtlMillis(ttlMillis) : call.anyWrite()),
+                result -> acknowledge(call, tries.last(), result));
     }
 
     private void acknowledge(Call call, Write write, WriteResult result) {

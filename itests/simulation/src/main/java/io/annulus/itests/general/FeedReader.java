@@ -90,7 +90,7 @@ final class FeedReader implements Workload {
         Call.at(stage, region, space)
                 .ifPresent(call -> call.send(
                         keyspace -> keyspace.get(write.key.bytes(), call.fullRead()),
-                        result -> finalValues.put(write.key, Call.texts(result.values()))));
+                        result -> finalValues.put(write.key, Call.texts(Reads.current(result)))));
         return false;
     }
 

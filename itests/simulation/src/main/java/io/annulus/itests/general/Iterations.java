@@ -58,7 +58,7 @@ final class Iterations implements Workload {
         open.remove();
         page.next().ifPresent(open::push);
         scan.page(call);
-        page.items().forEach(item -> scan.add(item.key(), item.result().values()));
+        page.items().forEach(item -> scan.add(item.key(), Reads.current(item.result())));
         if (open.isEmpty()) {
             stage.met.add(Ingredient.ITERATION);
             scan.judge();

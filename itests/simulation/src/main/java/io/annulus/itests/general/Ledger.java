@@ -2,6 +2,10 @@ package io.annulus.itests.general;
 
 import io.annulus.api.Receipt;
 import io.annulus.api.ReplicaAnswer;
+import io.annulus.api.bulk.StoredRecord;
+import io.annulus.api.bulk.StoredValue;
+import io.annulus.api.version.Versioned;
+import io.annulus.versioning.RecordVersioning;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -14,6 +18,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -23,7 +28,7 @@ import java.util.stream.Stream;
 final class Ledger {
 
     /** Last-write-wins may order two writes either way if they are closer than the clocks may differ. */
-    private static final long CLOCK_NANOS = 1_000_000_000L;
+    static final long CLOCK_NANOS = 1_000_000_000L;
 
     private record Released(Region region, Fact fact, Excuse cause) {}
 
@@ -53,7 +58,24 @@ final class Ledger {
         return write;
     }
 
+    /** Begins a put or delete of a plain causal key. Only its receipt shows what it is certain to have replaced. */
+    Write beginOverwrite(Call call, Key key, Optional<String> value) {
+        Write write = begin(call, key, value, Set.of());
+        owedValues(call, key).filter(old -> old.value.isPresent()).distinct().forEach(write.predecessors::add);
+        write.isOverwrite = true;
+        write.isRanked = Ranks.areInForce(call);
+        return write;
+    }
+
+    /** The writes that a quorum read must account for. */
+    Stream<Write> owedValues(Call call, Key key) {
+        return facts(call, key).filter(Fact::overlaps).map(Fact::write);
+    }
+
     void acknowledge(Call call, Write write, Receipt receipt) {
+        if (write.isOverwrite) {
+            stage.ranks.acknowledge(call, write, receipt);
+        }
         stage.note(call + " acknowledged " + write + (write.replaces.isEmpty() ? "" : " over " + write.replaces) + ": "
                 + receipt.summary());
         stage.met.add(write.key.space().ingredient);
@@ -121,10 +143,12 @@ final class Ledger {
         return writes.values().stream().flatMap(List::stream);
     }
 
+    Stream<Write> writes(Key key) {
+        return writes.getOrDefault(key, List.of()).stream();
+    }
+
     List<Write> find(Key key, Set<String> shown) {
-        return writes.getOrDefault(key, List.of()).stream()
-                .filter(write -> write.isIn(shown))
-                .toList();
+        return writes(key).filter(write -> write.isIn(shown)).toList();
     }
 
     /** The writes in the values of a stored record. A CRDT or a merged value may contain any write of its key. */
@@ -132,6 +156,18 @@ final class Ledger {
         Set<String> texts = Call.texts(values);
         List<Write> found = find(key, texts);
         return found.size() == texts.size() ? found : List.copyOf(writes.getOrDefault(key, List.of()));
+    }
+
+    /** The same for a record of an export, which also has the values that were passed over. */
+    List<Write> storedIn(Space space, StoredRecord record) {
+        return storedIn(
+                Key.of(space, record.key()),
+                space.isCausal()
+                        ? new RecordVersioning()
+                                .view(record.record()).siblings().stream()
+                                        .map(Versioned::value)
+                                        .toList()
+                        : record.values().stream().map(StoredValue::bytes).toList());
     }
 
     /** The promises that a region has made in the generation of a call before it began. */
@@ -146,11 +182,27 @@ final class Ledger {
     }
 
     /**
-     * Judges what a read has shown.
+     * Judges what a read has shown, including the values that were passed over.
      *
      * @param owed the promises that the read must keep
      */
     void judge(Call read, String how, Key key, Set<String> shown, Predicate<Fact> owed) {
+        judge(read, how, key, shown, owed, false);
+    }
+
+    /** Judges a read that leaves out the values that were passed over. */
+    void judgeCurrent(Call read, String how, Key key, Set<String> current, Predicate<Fact> owed) {
+        judge(read, how, key, current, owed, true);
+    }
+
+    void judge(Call read, String how, Key key, Reads.Seen seen, Predicate<Fact> owed) {
+        judge(read, how, key, seen.values(), owed);
+        if (!seen.current().equals(seen.values()) || writes(key).anyMatch(write -> write.isOverwrite)) {
+            judgeCurrent(read, "the current part of " + how, key, seen.current(), owed);
+        }
+    }
+
+    private void judge(Call read, String how, Key key, Set<String> shown, Predicate<Fact> owed, boolean isCurrentOnly) {
         List<Write> found = find(key, shown);
         if (found.size() < shown.size()
                 || found.stream()
@@ -171,7 +223,7 @@ final class Ledger {
                         "truncation", how + " at " + read + " shows " + write + " of an earlier generation"));
         facts(read, key)
                 .filter(owed)
-                .forEach(fact -> require(read.region(), fact.write(), shown, "", how + " at " + read));
+                .forEach(fact -> require(read.region(), fact.write(), shown, "", how + " at " + read, isCurrentOnly));
         released.getOrDefault(key, List.of()).stream()
                 .filter(ended ->
                         ended.region() == read.region() && holds(ended.fact(), read) && owed.test(ended.fact()))
@@ -188,7 +240,12 @@ final class Ledger {
     }
 
     void require(Region region, Write write, Set<String> shown, String checker, String read) {
-        boolean isKept = isAccountedFor(write, shown);
+        require(region, write, shown, checker, read, false);
+    }
+
+    private void require(
+            Region region, Write write, Set<String> shown, String checker, String read, boolean isCurrentOnly) {
+        boolean isKept = isAccountedFor(write, shown, isCurrentOnly);
         Optional<Excuse> excuse = Excuse.IMPORT
                 .when(isOverwritten(write))
                 .or(() -> Excuse.WRONG_CLOCK.when(
@@ -202,6 +259,13 @@ final class Ledger {
                 stage.violation(
                         checker.isEmpty() ? "resurrected" : checker,
                         read + " shows " + old + ", which " + write.value.orElse("a delete") + " has replaced");
+            }
+        }
+        for (Write old : isCurrentOnly ? write.beats : List.<Write>of()) {
+            if (old.isIn(shown)
+                    && stage.checks.isOwed(
+                            old.returnAfter(write, region).or(() -> stage.ranks.wrongOrder(old, write)))) {
+                stage.violation("resurrected", read + " shows " + old + ", which is older than " + write);
             }
         }
     }
@@ -277,10 +341,10 @@ final class Ledger {
                 write -> write.returns.add(new Write.Return(Excuse.IMPORT, stage.reachOf(region), Long.MAX_VALUE)));
     }
 
-    private boolean isOverwritten(Write write) {
+    boolean isOverwritten(Write write) {
         return overwrittenNanos.containsKey(write.key)
                 && overwrittenNanos.get(write.key)
-                        >= (write.key.space() == Space.LATEST ? earliestStamp(write) : write.startNanos);
+                        >= (write.key.space() == Space.LATEST ? earliestStamp(write) : write.rankNanos);
     }
 
     /** Why an earlier write may have taken the place of this one, in a key without siblings. */
@@ -351,7 +415,7 @@ final class Ledger {
         return fact.since() < call.start() && fact.generation() == call.generation();
     }
 
-    private boolean isAccountedFor(Write write, Set<String> shown) {
+    private boolean isAccountedFor(Write write, Set<String> shown, boolean isCurrentOnly) {
         if (leavesNoValue(write) || write.isIn(shown)) {
             return true;
         }
@@ -359,13 +423,15 @@ final class Ledger {
             return rivals(write, shown).anyMatch(other -> mayFollow(other, write));
         }
         Set<Write> visited = new HashSet<>();
-        for (Deque<Write> open = new ArrayDeque<>(write.successors); !open.isEmpty(); ) {
+        for (Deque<Write> open =
+                        new ArrayDeque<>(stage.ranks.after(write, isCurrentOnly).toList());
+                !open.isEmpty(); ) {
             Write later = open.pop();
             if (mayBeApplied(later) && visited.add(later)) {
                 if (leavesNoValue(later) || later.isIn(shown)) {
                     return true;
                 }
-                open.addAll(later.successors);
+                stage.ranks.after(later, isCurrentOnly).forEach(open::add);
             }
         }
         return false;

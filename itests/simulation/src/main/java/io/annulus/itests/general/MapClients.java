@@ -1,6 +1,6 @@
 package io.annulus.itests.general;
 
-import io.annulus.api.Context;
+import io.annulus.api.Receipt;
 import io.annulus.api.map.AsyncMap;
 import io.annulus.api.map.Codec;
 import io.annulus.api.map.Codecs;
@@ -8,8 +8,6 @@ import io.annulus.api.map.Siblings;
 import io.annulus.api.map.TypedMap;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -17,7 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
-/** Clients of a typed map that do not block. In a causal keyspace it merges siblings, so that the ledger sees them all. */
+/** Clients of a typed map that do not block. In a causal keyspace it merges siblings, so that the ledger sees all current ones. */
 final class MapClients implements Workload {
 
     private static final int KEYS = 4;
@@ -54,13 +52,15 @@ final class MapClients implements Workload {
                 default ->
                     call.send(
                             any -> map.async().get(key.name()),
-                            read -> Reads.judge(
-                                    call,
-                                    "a map's read",
-                                    key,
-                                    new Reads.Seen(partsOf(read.value()), Context.NONE, read.receipt())));
+                            read -> judge(call, key, partsOf(read.value()), read.receipt()));
             }
         });
+    }
+
+    private void judge(Call call, Key key, Set<String> current, Receipt receipt) {
+        stage.note(call + " read the entry " + key + " = " + current + ": " + receipt.summary());
+        stage.ledger.judgeCurrent(
+                call, "a map's read", key, current, fact -> fact.overlaps() && Call.overlaps(receipt));
     }
 
     private void write(Call call, AsyncMap<String, String> map, Key key, Optional<String> value) {
@@ -76,14 +76,14 @@ final class MapClients implements Workload {
         if (!call.space().isCausal()) {
             return;
         }
-        List<Overwrites.Pending> begun = new ArrayList<>();
+        Tries tries = new Tries(call, key);
         call.send(
-                any -> map.compute(key.name(), old -> {
-                    begun.add(overwrites.begin(call, key, writes.newValue(), partsOf(old)::contains));
-                    return begun.get(begun.size() - 1).write.value;
-                }),
-                outcome -> begun.forEach(write -> write.acknowledge(outcome.receipt())),
-                failure -> begun.forEach(write -> write.fail(failure)));
+                any -> map.compute(key.name(), old -> tries.begin(writes.newValue(), partsOf(old)).value),
+                outcome -> {
+                    stage.met.add(Ingredient.TYPED_MAP);
+                    stage.ledger.acknowledge(call, tries.last(), outcome.receipt());
+                },
+                tries::fail);
     }
 
     private void watch(Call call, TypedMap<String, String> map, Key key) {

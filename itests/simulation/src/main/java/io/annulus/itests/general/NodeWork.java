@@ -124,7 +124,7 @@ final class NodeWork {
             keys.put(space.setting("mode"), space == Space.LATEST ? "linearizable" : "last-write-wins");
             stage.note("OPERATOR edits the mode of " + space + " on " + edited.node());
             edited.node().stop();
-            edited.configure(Settings.wiring(keys), region.settings.upkeep());
+            edited.configure(region.settings.wiring(keys), region.settings.upkeep());
             edited.node().restart();
             unedited.add(edited);
             misfiled.put(edited, space);

@@ -110,17 +110,17 @@ final class OptionClients implements Workload {
                                         && fact.since() < written))));
     }
 
-    /** "Unchanged" has no receipt, and is judged as a quorum read that returned the earlier values. */
+    /** "Unchanged" has no receipt, and is judged as a quorum read that returned the earlier current values. */
     private void readIfChanged(Call call, Key key, ReadResult earlier) {
         call.send(
                 keyspace -> keyspace.getIfChanged(key.bytes(), earlier.tag(), ReadOptions.quorum()),
                 changed -> changed.ifPresentOrElse(
                         result -> Reads.judge(call, "a conditional read", key, Reads.seen(call, result)),
-                        () -> stage.ledger.judge(
+                        () -> stage.ledger.judgeCurrent(
                                 call,
                                 "an unchanged read",
                                 key,
-                                Call.texts(earlier.values()),
+                                Call.texts(Reads.current(earlier)),
                                 fact -> fact.overlaps() && stage.checks.isOwed(stage.upsets.of(fact.write())))));
     }
 

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 
 /**
  * Enters writes into the ledger that replace whatever the store's own read finds. Such a write may replace any value that began before it ended,
- * and must replace those that a quorum read had to see at its start. All writes of their keys must begin here.
+ * and must replace those that a quorum read had to see at its start. All changes of their CRDTs must begin here.
  */
 final class Overwrites {
 
@@ -51,7 +51,7 @@ final class Overwrites {
 
         void acknowledge(Receipt receipt) {
             // A quorum that includes a node which has lost its data need not have seen them.
-            if (call.space().isCausal()) {
+            if (call.space().isCausal() && !write.isOverwrite) {
                 write.replaces.removeIf(old -> receipt.fallbacks() > 0 || !stage.checks.isOwed(stage.upsets.of(old)));
             }
             stage.met.add(ingredient);
@@ -72,9 +72,6 @@ final class Overwrites {
         }
     }
 
-    /** Last-write-wins may order closer writes either way. */
-    private static final long CLOCK_NANOS = 1_000_000_000L;
-
     private final Stage stage;
     private final Ingredient ingredient;
     private final Map<Key, List<Pending>> begun = new HashMap<>();
@@ -85,16 +82,19 @@ final class Overwrites {
     }
 
     Pending begin(Call call, Key key, Optional<String> value) {
+        if (key.isPlain() && key.space().isCausal()) {
+            Pending pending = new Pending(call, stage.ledger.beginOverwrite(call, key, value), any -> true);
+            stage.note(call + " overwrites with " + pending.write);
+            return pending;
+        }
         return begin(call, key, value, any -> true);
     }
 
     /** @param covers the values that it replaces if it finds them */
     Pending begin(Call call, Key key, Optional<String> value, Predicate<String> covers) {
         Set<String> certain = stage.ledger
-                .facts(call, key)
-                .filter(Fact::overlaps)
-                .map(Fact::write)
-                .filter(old -> key.space() != Space.LATEST || old.endNanos < stage.world.nanos() - CLOCK_NANOS)
+                .owedValues(call, key)
+                .filter(old -> key.space() != Space.LATEST || old.endNanos < stage.world.nanos() - Ledger.CLOCK_NANOS)
                 .flatMap(old -> old.value.stream())
                 .filter(covers)
                 .collect(Collectors.toSet());

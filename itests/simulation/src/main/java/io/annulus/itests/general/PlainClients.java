@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Clients that read, put, replace and delete at all levels, in all three modes. */
+/** Clients that read, add, replace, overwrite and delete at all levels, in all three modes. */
 final class PlainClients implements Workload {
 
     private static final int MOST_FRESH_KEYS = 40;
@@ -39,6 +39,10 @@ final class PlainClients implements Workload {
                     Key key = stage.oneIn(3) ? writes.hotKey(call.space()) : writes.coldKey(call.space());
                     if (stage.oneIn(PIPELINE_ODDS)) {
                         pipeline(call);
+                    }
+                    if (stage.ranks.drawsOverwrite(call) && stage.oneIn(2)) {
+                        overwrite(call, key);
+                        return;
                     }
                     switch (stage.random.nextInt(8)) {
                         case 0 -> putBlindly(call, key);
@@ -73,7 +77,8 @@ final class PlainClients implements Workload {
                             WriteOptions options = key.space() == Space.DECIDED
                                     ? call.anyWrite()
                                     : WriteOptions.acks(1).withTimeoutMillis(Call.TIMEOUT_MILLIS);
-                            writes.write(call, key, writes.newValue(), Set.of(), options, waits::afterWrite);
+                            writes.write(
+                                    call, key, writes.newValue(), Set.of(), call.adding(options), waits::afterWrite);
                         }
                     });
         }
@@ -90,7 +95,7 @@ final class PlainClients implements Workload {
                             new Key(call.space(), "fresh" + freshKeys++),
                             writes.newValue(),
                             Set.of(),
-                            options,
+                            stage.ranks.drawsOverwrite(call) ? call.overwriting(options) : call.adding(options),
                             waits::afterWrite));
         }
     }
@@ -113,7 +118,21 @@ final class PlainClients implements Workload {
     }
 
     private void putBlindly(Call call, Key key) {
-        writes.write(call, key, writes.newValue(), Set.of(), call.anyWrite(), waits::afterWrite);
+        writes.write(call, key, writes.newValue(), Set.of(), call.adding(call.anyWrite()), waits::afterWrite);
+    }
+
+    /** At times several overwrites wait for the key, so that the node may combine them. */
+    private void overwrite(Call call, Key key) {
+        WriteOptions options = call.overwriting(call.anyWrite());
+        for (int left = stage.oneIn(4) ? 3 : 1; left > 0; left--) {
+            writes.write(
+                    call,
+                    key,
+                    stage.oneIn(4) ? Optional.empty() : writes.newValue(),
+                    Set.of(),
+                    options,
+                    waits::afterWrite);
+        }
     }
 
     private void supersede(Call read, Key key, Reads.Seen seen) {

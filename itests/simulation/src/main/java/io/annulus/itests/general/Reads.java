@@ -5,8 +5,10 @@ import io.annulus.api.Keyspace;
 import io.annulus.api.ReadOptions;
 import io.annulus.api.ReadResult;
 import io.annulus.api.Receipt;
+import io.annulus.api.Sibling;
 import io.annulus.api.WriteOptions;
 import io.annulus.api.type.Field;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -24,8 +26,16 @@ final class Reads {
     /** Begins the values of increments, and names the field of a map that has them. */
     static final String DIGIT = "digit";
 
-    /** @param context that of a plain key */
-    record Seen(Set<String> values, Context context, Receipt receipt) {}
+    /**
+     * @param current the values that were not passed over
+     * @param context that of a plain key
+     */
+    record Seen(Set<String> values, Set<String> current, Context context, Receipt receipt) {
+
+        Seen(Set<String> values, Context context, Receipt receipt) {
+            this(values, values, context, receipt);
+        }
+    }
 
     private Reads() {}
 
@@ -39,11 +49,10 @@ final class Reads {
 
     static void judge(Call call, String how, Key key, Seen seen) {
         call.stage()
-                .note(call + " read " + key + " = " + seen.values() + ": "
+                .note(call + " read " + key + " = " + seen.values()
+                        + (seen.current().equals(seen.values()) ? "" : ", current " + seen.current()) + ": "
                         + seen.receipt().summary());
-        call.stage()
-                .ledger
-                .judge(call, how, key, seen.values(), fact -> fact.overlaps() && Call.overlaps(seen.receipt()));
+        call.stage().ledger.judge(call, how, key, seen, fact -> fact.overlaps() && Call.overlaps(seen.receipt()));
     }
 
     static CompletionStage<Seen> fetch(Call call, Key key, ReadOptions options) {
@@ -86,7 +95,16 @@ final class Reads {
                             "a read at " + call + " has the siblings " + Call.texts(result.values())
                                     + " without a reason");
         }
-        return new Seen(Call.texts(result.values()), result.context(), result.receipt());
+        if (!call.space().isCausal() && !result.passedOver().isEmpty()) {
+ call.stage().violation("discard", "a read of " + call.space().keyspace + " at " + call + " has passed over a value");
+ }
+ return new Seen(Call.texts(result.values()), Call.texts(current(result)), result.context(), result.receipt());
+    }
+
+    static List<byte[]> current(ReadResult result) {
+        return result instanceof ReadResult.Found found
+                ? found.siblings().stream().map(Sibling::value).toList()
+                : List.of();
     }
 
     static String digit(int digit) {

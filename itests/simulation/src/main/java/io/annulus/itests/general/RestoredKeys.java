@@ -54,7 +54,7 @@ final class RestoredKeys {
                 Key key = Key.of(space, record.key());
                 List<byte[]> stored =
                         record.values().stream().map(StoredValue::bytes).toList();
-                for (Write write : stage.ledger.storedIn(key, stored)) {
+                for (Write write : stage.ledger.storedIn(space, record)) {
                     write.generation = OptionalLong.empty();
                     write.returns.add(accepted);
                 }

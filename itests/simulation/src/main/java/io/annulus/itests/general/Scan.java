@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 
-/** One iteration or export. Its result is judged as a quorum read of every key that began with its first page. */
+/** One iteration or export. Its result is judged as a quorum read of the current values of every key that began with its first page. */
 final class Scan {
 
     private final String how;
@@ -116,7 +116,7 @@ final class Scan {
         Ledger ledger = first.stage().ledger;
         ledger.keys().stream()
                 .filter(key -> key.space() == first.space() && key.isPlain())
-                .forEach(key ->
-                        ledger.judge(first, how, key, Call.texts(found.getOrDefault(key, List.of())), this::owes));
+                .forEach(key -> ledger.judgeCurrent(
+                        first, how, key, Call.texts(found.getOrDefault(key, List.of())), this::owes));
     }
 }

@@ -102,9 +102,11 @@ final class SessionClient implements Workload {
                 .filter(read -> !read.values().isEmpty());
         WriteOptions level =
                 WriteOptions.acks(1).withTimeoutMillis(Call.TIMEOUT_MILLIS).withSession(session);
-        WriteOptions options = seen.filter(any -> key.space() == Space.CAUSAL)
-                .map(read -> level.withContext(read.context()))
-                .orElse(level);
+        WriteOptions options = stage.ranks.drawsOverwrite(call)
+                ? call.overwriting(level)
+                : seen.filter(any -> key.space() == Space.CAUSAL)
+                        .map(read -> level.withContext(read.context()))
+                        .orElse(call.adding(level));
         Optional<String> value = seen.isPresent() && stage.oneIn(3) ? Optional.empty() : writes.newValue();
         writes.write(call, key, value, seen.map(Reads.Seen::values).orElse(Set.of()), options, (write, result) -> {
             own.add(write);

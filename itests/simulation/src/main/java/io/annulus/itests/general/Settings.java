@@ -1,6 +1,5 @@
 package io.annulus.itests.general;
 
-import io.annulus.api.DiscardListener;
 import io.annulus.api.DiscardedWrite;
 import io.annulus.api.admin.FeatureLevel;
 import io.annulus.repair.RepairConfig;
@@ -90,25 +89,24 @@ final class Settings implements Seams {
     Wiring wiring(SimulatedNode node) {
         Map<String, String> own = new TreeMap<>(keys);
         own.put("join", automatic.contains(node) ? "auto" : "manual");
-        return wiring(own, List.of(this::checkDiscarded));
+        return wiring(own);
     }
 
-    static Wiring wiring(Map<String, String> keys) {
-        return wiring(keys, List.of());
-    }
-
-    private static Wiring wiring(Map<String, String> keys, List<DiscardListener> listeners) {
+    Wiring wiring(Map<String, String> keys) {
         Configuration configuration = Configuration.EMPTY;
         for (Map.Entry<String, String> key : keys.entrySet()) {
             configuration = configuration.with(key.getKey(), key.getValue());
         }
-        return new Wiring(configuration, List.of(new Union()), listeners);
+        return new Wiring(configuration, List.of(new Union()), stage.ranks.areHeard() ? List.of(this::checkDiscarded) : List.of());
     }
 
     private void checkDiscarded(DiscardedWrite write) {
-        if (stage.spaces.stream().anyMatch(space -> space != Space.LATEST && space.keyspace.equals(write.keyspace()))) {
+        if (write.keyspace().equals(Space.DECIDED.keyspace)) {
             stage.violation("discard", "keyspace " + write.keyspace() + " has discarded " + write.dot());
         }
+        stage.spaces.stream()
+                .filter(space -> space.isCausal() && space.keyspace.equals(write.keyspace()))
+                .forEach(space -> stage.ranks.noteDiscarded(space, write));
     }
 
     Upkeep upkeep() {

@@ -39,6 +39,7 @@ final class Stage {
     final SimulatedRandom random;
     final SimulatedLinks links;
     final Ledger ledger = new Ledger(this);
+    final Ranks ranks = new Ranks(this);
     final Expiries expiries = new Expiries(this);
     final Checks checks = new Checks();
     final Upsets upsets = new Upsets(this);

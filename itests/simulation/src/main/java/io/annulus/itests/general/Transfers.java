@@ -4,7 +4,6 @@ import io.annulus.api.Receipt;
 import io.annulus.api.bulk.KeyResult;
 import io.annulus.api.bulk.Records;
 import io.annulus.api.bulk.StoredRecord;
-import io.annulus.api.bulk.StoredValue;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -180,12 +179,6 @@ final class Transfers {
     }
 
     private Stream<Write> writesOf(Call call, List<StoredRecord> batch) {
-        return batch.stream()
-                .flatMap(record -> stage
-                        .ledger
-                        .storedIn(
-                                Key.of(call.space(), record.key()),
-                                record.values().stream().map(StoredValue::bytes).toList())
-                        .stream());
+        return batch.stream().flatMap(record -> stage.ledger.storedIn(call.space(), record).stream());
     }
 }

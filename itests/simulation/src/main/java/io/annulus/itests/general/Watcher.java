@@ -46,11 +46,12 @@ final class Watcher implements Workload {
             memory.begin(call);
             return call.keyspace().watch(key.bytes(), (same, now) -> {
                 stage.met.add(Ingredient.WATCHES);
-                last = Optional.of(Call.texts(now.values()));
-                stage.note("the watch at " + call + " has " + key + " = " + last.get());
+                Set<String> values = Call.texts(now.values());
+                last = Optional.of(Call.texts(Reads.current(now)));
+                stage.note("the watch at " + call + " has " + key + " = " + values);
                 Call.at(stage, region, call.node(), key.space())
                         .ifPresent(delivery ->
-                                memory.saw(delivery, call.mayWrite() ? memory.known() : List.of(), key, last.get()));
+                                memory.saw(delivery, call.mayWrite() ? memory.known() : List.of(), key, values));
             });
         });
     }
@@ -60,7 +61,7 @@ final class Watcher implements Workload {
         step();
         Call.at(stage, region, key.space())
                 .ifPresent(call ->
-                        Reads.read(call, "a read", key, call.fullRead(), seen -> stored = Optional.of(seen.values())));
+                        Reads.read(call, "a read", key, call.fullRead(), seen -> stored = Optional.of(seen.current())));
         return stored.isPresent() && stored.equals(last)
                 ? List.of()
                 : List.of("watch: the watch of " + key + " at " + subscribed + " has " + last + ", but the key has "

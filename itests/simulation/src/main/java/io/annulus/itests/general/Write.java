@@ -26,6 +26,12 @@ final class Write {
     /** The values that it is certain to replace. */
     final List<Write> replaces = new ArrayList<>();
 
+    /** For an overwrite, the values that a quorum read had to see at its start. */
+    final List<Write> predecessors = new ArrayList<>();
+
+    /** The values that it is certain to replace or pass over. */
+    final List<Write> beats = new ArrayList<>();
+
     /** The writes that had seen this one. */
     final List<Write> successors = new ArrayList<>();
 
@@ -36,6 +42,21 @@ final class Write {
 
     long end = Long.MAX_VALUE;
     long endNanos = Long.MAX_VALUE;
+
+    /** The earliest time by which it may rank: its start, that of its write id, or that of the values which an update has read. */
+    long rankNanos;
+
+    /** A put or delete of a plain causal key that replaces whatever it finds. */
+    boolean isOverwrite;
+
+    /** It began at a feature level at which overwrites have a rank. */
+    boolean isRanked;
+
+    boolean isUpdate;
+    boolean hasId;
+
+    /** A listener has heard that it was passed over and removed. */
+    boolean isDiscarded;
 
     /** Stand-ins were among a majority that acknowledged it. */
     boolean hasSloppyQuorum;
@@ -56,6 +77,7 @@ final class Write {
         this.start = call.start();
         nodes.add(call.node().node());
         this.startNanos = call.stage().world.nanos();
+        rankNanos = startNanos;
     }
 
     /** Why a region may show this value after a later write. */

@@ -22,10 +22,12 @@ final class Writes {
     private static final int HOT_KEYS = 2;
     private static final int COLD_KEYS = 16;
 
+    private record Named(WriteId id, long nanos) {}
+
     private final Stage stage;
 
     /** Ids that were taken right after another of the same key, and that the next writer of the key uses. */
-    private final Map<List<Object>, WriteId> spareIds = new HashMap<>();
+    private final Map<List<Object>, Named> spareIds = new HashMap<>();
 
     private int values;
     private boolean hasEnded;
@@ -67,11 +69,19 @@ final class Writes {
         if (!call.mayWrite()) {
             return;
         }
-        Optional<WriteId> id =
+        Optional<Named> id =
                 stage.plan.has(Ingredient.WRITE_IDS) && !stage.oneIn(3) ? idFor(call, key) : Optional.empty();
-        WriteOptions named = id.map(options.withSloppy(false)::withWriteId).orElse(options);
-        Write write = stage.ledger.begin(call, key, value, seen);
-        stage.note(call + " writes " + write + id.map(name -> " as " + name).orElse(""));
+        WriteOptions named =
+                id.map(Named::id).map(options.withSloppy(false)::withWriteId).orElse(options);
+        Write write = begin(call, key, value, seen, options);
+        id.filter(any -> key.space().isCausal()).ifPresent(name -> {
+            write.hasId = true;
+            write.rankNanos = name.nanos();
+        });
+        stage.note(call
+                + (write.isOverwrite ? " overwrites with " : " writes ")
+                + write
+                + id.map(name -> " as " + name.id()).orElse(""));
         attempt(call, write, named, then, failure -> {
             write.isRefused = failure.effect() == AnnulusException.Effect.NOT_APPLIED;
             if (!write.isRefused && id.isPresent()) {
@@ -82,9 +92,16 @@ final class Writes {
         });
     }
 
+    /** Enters a write into the ledger as an overwrite if its options make it one. */
+    Write begin(Call call, Key key, Optional<String> value, Set<String> seen, WriteOptions options) {
+        return call.overwrites(options, value.isPresent())
+                ? stage.ledger.beginOverwrite(call, key, value)
+                : stage.ledger.begin(call, key, value, seen);
+    }
+
     /** A put without options, and so without a write id, which would rule out stand-ins. */
     Write putByDefault(Call call, Key key) {
-        Write write = stage.ledger.begin(call, key, newValue(), Set.of());
+        Write write = begin(call, key, newValue(), Set.of(), WriteOptions.defaults());
         stage.note(call + " writes " + write + " by default");
         attempt(
                 call,
@@ -95,7 +112,7 @@ final class Writes {
         return write;
     }
 
-    private Optional<WriteId> idFor(Call call, Key key) {
+    private Optional<Named> idFor(Call call, Key key) {
         List<Object> place = List.of(call.region().name, call.era(), key);
         if (spareIds.containsKey(place)) {
             return Optional.of(spareIds.remove(place));
@@ -105,10 +122,10 @@ final class Writes {
             if (key.space().isCausal() && stage.oneIn(2)) {
                 WriteId next = call.keyspace().newWriteId(key.bytes());
                 boolean swaps = stage.oneIn(2);
-                spareIds.put(place, swaps ? id : next);
+                spareIds.put(place, new Named(swaps ? id : next, stage.world.nanos()));
                 id = swaps ? next : id;
             }
-            return Optional.of(id);
+            return Optional.of(new Named(id, stage.world.nanos()));
         } catch (AnnulusException e) {
             stage.note(call + " has no write id: " + e);
             return Optional.empty();
@@ -131,6 +148,8 @@ final class Writes {
                     if (!result.discarded()) {
                         stage.ledger.acknowledge(call, write, result.receipt());
                         then.accept(write, result);
+                    } else if (write.key.space().isCausal()) {
+                        stage.ranks.checkLoser(write);
                     }
                 },
                 failure -> {

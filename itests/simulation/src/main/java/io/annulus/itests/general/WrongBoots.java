@@ -119,7 +119,7 @@ final class WrongBoots implements Procedure {
                         key,
                         clients.writes.newValue(),
                         Set.of(),
-                        any,
+                        put.adding(any),
                         (write, result) -> deletes.add(() -> delete(put, write, result.context()))));
     }
 

@@ -2,6 +2,7 @@ package io.annulus.itests.general;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.annulus.api.Context;
 import io.annulus.api.Keyspace;
 import io.annulus.api.ReadOptions;
 import io.annulus.api.WriteOptions;
@@ -26,12 +27,14 @@ class ClientCheckersTest {
     private static final byte[] ELSEWHERE = {1};
 
     enum Bug implements Seams {
-        BATCH_REPLACES_NOTHING(Ingredient.BATCHES, "resurrected", "putAll", call -> call[1] = WriteOptions.defaults()),
+        BATCH_REPLACES_NOTHING(
+                Ingredient.BATCHES, "resurrected", "putAll", call -> call[1] = WriteOptions.replacing(Context.NONE)),
         MAP_REPLACES_NOTHING(
                 Ingredient.TYPED_MAP,
                 "resurrected",
                 "put",
-                call -> call[2] = ((WriteOptions) call[2]).isOverwriting() ? WriteOptions.defaults() : call[2]),
+                call -> call[2] =
+                        ((WriteOptions) call[2]).isOverwriting() ? WriteOptions.replacing(Context.NONE) : call[2]),
         ALL_OWNERS_ARE_ASKED(Ingredient.FIRST_OWNERS, "receipt", "firstOwners", call -> call[0] = 3),
         BOUND_IS_TOO_LONG(
                 Ingredient.RARE_OPTIONS,

@@ -222,7 +222,7 @@ class ExcusesTest {
         Map<String, String> keys = new TreeMap<>(region.settings.keys);
         keys.keySet().removeIf(key -> key.startsWith(Space.LATEST.setting("")));
         client.node().stop();
-        client.configure(Settings.wiring(keys), region.settings.upkeep());
+        client.configure(region.settings.wiring(keys), region.settings.upkeep());
         client.node().restart();
         pass(1);
         runtimes.forEach(
@@ -278,7 +278,7 @@ class ExcusesTest {
                 new Key(space, name),
                 writes.newValue(),
                 valuesOf(replaced),
-                WriteOptions.defaults(),
+                call(space).adding(WriteOptions.defaults()),
                 (write, result) -> done.complete(write));
         return stage.command("put", () -> done).orElseThrow();
     }

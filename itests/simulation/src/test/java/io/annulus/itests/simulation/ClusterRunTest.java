@@ -3,6 +3,7 @@ package io.annulus.itests.simulation;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.annulus.simulator.history.Answer;
 import io.annulus.simulator.Fault;
 import io.annulus.simulator.history.Answer.Ending;
 import java.util.EnumSet;
@@ -44,6 +45,10 @@ class ClusterRunTest {
     void calmClusterAnswersEverything() {
         RunResult result = ClusterRun.of(RunConfig.calm(7));
         assertEquals(List.of(), result.violations());
-        assertEquals(result.history().operations().size(), result.endings().get(Ending.OK));
+        long repeated = result.history().operations().stream()
+ .flatMap(operation -> operation.answer().stream())
+ .filter(answer -> answer.error().equals(Answer.REPEATED))
+ .count();
+ assertEquals(result.history().operations().size(), result.endings().get(Ending.OK) + repeated);
     }
 }

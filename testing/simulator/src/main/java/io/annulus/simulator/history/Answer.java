@@ -33,6 +33,9 @@ public record Answer(
     /** The error of a write that was done by nodes which the client was not told of: a fault that strikes them may take it back. */
     public static final String HOLDERS_UNKNOWN = "holders-unknown";
 
+    /** The error of an update's write that was not applied, after which the store has called the function again. The next write tells how the update ended. */
+    public static final String REPEATED = "repeated";
+
     /** How an operation ended. */
     public enum Ending {
         /** It is done: a write that ended so may not be lost. */

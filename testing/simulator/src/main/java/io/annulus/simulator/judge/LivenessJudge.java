@@ -64,7 +64,8 @@ public final class LivenessJudge implements Judge {
                 && operation.isFailed()
                 && answer.error().equals("mismatch");
         boolean done = operation.isOk() || answer.error().equals(Answer.HOLDERS_UNKNOWN);
-        if (!done && !mismatch && !isRefusedInDoubt(operation, answer)) {
+        boolean goesOn = answer.error().equals(Answer.REPEATED);
+        if (!done && !goesOn && !mismatch && !isRefusedInDoubt(operation, answer)) {
             return Optional.of(named(operation) + " started after the last fault and ended with " + answer.ending()
                     + ": " + answer.error());
         }

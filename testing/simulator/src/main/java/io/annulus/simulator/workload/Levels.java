@@ -78,7 +78,7 @@ final class Levels {
         return replicasOf(drawn) <= readable ? drawn : ReadOptions.of(Math.max(1, readable));
     }
 
-    /** Any blind write; the keyspace's W and sloppiness in one case of four. */
+    /** Any write; the keyspace's W and sloppiness in one case of four. */
     WriteOptions write(SimulatedRandom random) {
         if (lossy) {
             return strictWrite().withAcks(majority() + random.nextInt(Math.max(1, writable - majority() + 1)));

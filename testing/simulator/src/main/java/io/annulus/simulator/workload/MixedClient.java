@@ -150,7 +150,7 @@ final class MixedClient {
 
     /**
      * An update is taken down as the reads and writes that it consists of. Its contexts are not shown to a client, so names are
-     * made up for them. When the merge is called again, the write before was acknowledged; when the read in between began is
+     * made up for them. When the merge is called again, the write before was not applied; when the read in between began is
      * not known, so no strictness is claimed for it. Nor does an update end when its answer is given up: what it does then is
      * taken down under a process of its own. So it may still be going on in peace, and asks no more replicas than are left then.
      */
@@ -212,13 +212,13 @@ final class MixedClient {
             String context = isLww(key) ? "" : "seen by " + value;
             if (loop.turn() == mine && loop.waits()) {
                 if (merges++ > 0) {
-                    endStep(session);
+                    session.repeated();
                     askToRead(session);
                 }
                 session.done(names(values), context);
                 askToWrite(session, deletes, value, context);
             } else {
-                unheard.ifPresent(this::endStep);
+                unheard.ifPresent(Session::repeated);
                 Session late = parts.session("late " + value);
                 unheard = Optional.of(late);
                 askToRead(late);
@@ -226,15 +226,6 @@ final class MixedClient {
                 askToWrite(late, deletes, value, context);
             }
             return deletes ? Optional.empty() : Optional.of(ValueCodec.encode(value, size()));
-        }
-
-        /** The write before was done, as it is tried once more. */
-        private void endStep(Session process) {
-            if (parts.levels().lasts(options)) {
-                process.done(List.of(), "");
-            } else {
-                process.doneSomewhere();
-            }
         }
 
         private void askToRead(Session process) {

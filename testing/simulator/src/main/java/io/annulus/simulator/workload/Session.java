@@ -152,6 +152,11 @@ final class Session {
         number++;
     }
 
+    /** The write of an update was not applied, and the store tries again. */
+    void repeated() {
+        end(Ending.FAIL, List.of(), "", OptionalLong.empty(), Optional.empty(), Answer.REPEATED);
+    }
+
     /** The write was found not to have happened. */
     void refused() {
         end(Ending.FAIL, List.of(), "", OptionalLong.empty(), Optional.empty(), "fenced");
