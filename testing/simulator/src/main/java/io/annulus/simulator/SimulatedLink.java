@@ -65,6 +65,10 @@ final class SimulatedLink {
         cuts.clear();
     }
 
+    boolean isCut() {
+        return !cuts.isEmpty();
+    }
+
     /** What a message takes along when it is sent, to know on arrival whether there was a cut meanwhile. */
     long state() {
         return cuts.isEmpty() ? cutsBegun : CUT;

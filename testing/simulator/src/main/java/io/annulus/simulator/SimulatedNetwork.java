@@ -100,6 +100,11 @@ public final class SimulatedNetwork {
         return () -> ways.forEach(way -> way.mend(claim));
     }
 
+    /** Whether the way from one node to another is cut. */
+    public boolean isCut(SimulatedNode from, SimulatedNode to) {
+        return link(from, to).isCut();
+    }
+
     /** Mends all cuts. */
     public void heal() {
         links.values().forEach(ways -> ways.values().forEach(SimulatedLink::mend));

@@ -61,6 +61,7 @@ final class Clients {
         addFor(Ingredient.RARE_OPTIONS, () -> new OptionClients(stage, writes));
         addFor(Ingredient.TYPED_MAP, () -> new MapClients(stage, writes));
         addFor(Ingredient.LOCKS, () -> new LockClients(stage));
+        addFor(Ingredient.DEFAULT_CALLS, () -> new EntryClients(stage, linking, () -> hasEnded));
         addBlocking(Ingredient.RARE_OPTIONS, DefaultsRegister::operate);
         addBlocking(Ingredient.TYPED_MAP, MapRegister::operate);
         addBlocking(Ingredient.JCACHE, CacheRegister::operate);

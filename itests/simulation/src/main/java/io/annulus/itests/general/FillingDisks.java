@@ -136,7 +136,7 @@ final class FillingDisks implements Procedure {
     }
 
     /** Whether less than half a value's space has returned. A failed commit log frees nothing until its node restarts. */
-    private static boolean isFull(SimulatedAnnulus node) {
+    static boolean isFull(SimulatedAnnulus node) {
         return node.serves()
                 && node.node().storage().status().state() == StorageStatus.State.OPEN
                 && LocalDisk.roomIn(node.node().storage().space()) < VALUE_BYTES / 2;

@@ -103,7 +103,9 @@ public enum Ingredient {
     /** In the end the first ring becomes disposable, and its nodes are replaced, killed and scaled during faults. */
     REDEPLOY(Kind.FEATURE, 5),
     /** To the end of the run, all background work is held to at most a quarter of its guaranteed rates. */
-    FULL_LOAD(Kind.FEATURE, 20);
+    FULL_LOAD(Kind.FEATURE, 20),
+    /** Clients that use the causal keyspace as a map, without options. */
+    DEFAULT_CALLS(Kind.FEATURE, 35, CAUSAL);
 
     enum Kind {
         FEATURE,

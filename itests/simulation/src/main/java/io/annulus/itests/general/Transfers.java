@@ -110,8 +110,11 @@ final class Transfers {
             List<StoredRecord> batch =
                     export.records().subList(from, Math.min(export.records().size(), from + BATCH));
             Optional<Call> next = Call.at(stage, call.region(), call.node(), export.space());
-            if (next.isEmpty()
-                    || !(overwrites ? overwrite(next.get(), batch) : merge(next.get(), export, batch, acceptsAnyAge))) {
+            EntryClients.excuseImport(call, batch);
+            boolean isDone = next.isPresent()
+                    && (overwrites ? overwrite(next.get(), batch) : merge(next.get(), export, batch, acceptsAnyAge));
+            EntryClients.excuseImport(call, batch);
+            if (!isDone) {
                 return hasImported;
             }
             hasImported = true;

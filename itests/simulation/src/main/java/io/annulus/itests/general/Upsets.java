@@ -33,11 +33,28 @@ final class Upsets {
 
     /** The causes that have touched a key after a tick. */
     Stream<Excuse> since(long tick, Region region, Key key) {
+        return between(tick, Long.MAX_VALUE, region, key);
+    }
+
+    Stream<Excuse> between(long fromTick, long toTick, Region region, Key key) {
         return upsets.stream()
-                .filter(upset -> upset.tick() > tick
+                .filter(upset -> upset.tick() > fromTick
+                        && upset.tick() < toTick
                         && upset.region() == region
                         && upset.keys().test(key))
                 .map(Upset::cause);
+    }
+
+    /** How many nodes of a region may have lost a key's records or hints between two ticks. */
+    long lostNodes(long fromTick, long toTick, Region region, Key key) {
+        return losses.stream()
+                .filter(loss -> loss.tick() > fromTick
+                        && loss.tick() < toTick
+                        && loss.keys().test(key))
+                .map(Loss::node)
+                .filter(node -> node.startsWith(region.name))
+                .distinct()
+                .count();
     }
 
     boolean hasLost(String node, Key key, long sinceTick) {

@@ -1,0 +1,72 @@
+package io.annulus.itests.scenario.plain;
+
+import static io.annulus.rig.sim.TestData.bytes;
+import static io.annulus.rig.sim.TestData.texts;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.annulus.api.ReadResult;
+import io.annulus.api.WriteOptions;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Both sides of a partition write one key. */
+@Tag("slow")
+class PartitionedWritesTest {
+    private static final String KEY = "key";
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3})
+    void aDeleteWinsOverAnEarlierPutThatItCouldNotSee(long seed) {
+        PlainRing ring = PlainRing.of(5, seed);
+        List<Integer> owners = ring.owners(KEY);
+        ring.put(owners.get(0), KEY, "old");
+        ring.cutOff(List.of(owners.get(2), ring.nodes().except(owners).get(0)));
+
+        ring.put(owners.get(2), KEY, "new");
+        ring.nodes().seconds(30);
+        ring.delete(owners.get(0), KEY);
+        ring.settle();
+
+        assertEquals(Optional.empty(), ring.get(1, KEY));
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3})
+    void theLaterPutWinsAndBothAreKept(long seed) {
+        PlainRing ring = PlainRing.of(5, seed);
+        List<Integer> owners = ring.owners(KEY);
+        ring.cutOff(owners.subList(0, 2));
+
+        ring.put(owners.get(0), KEY, "left");
+        ring.nodes().seconds(1);
+        ring.put(owners.get(2), KEY, "right");
+        ring.settle();
+
+        assertEquals(Optional.of("right"), ring.get(1, KEY));
+        assertEquals(List.of("left", "right"), texts(ring.read(1, KEY).values()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void putsThatAreBasedOnOneReadAreAConflict(boolean hadValue) {
+        PlainRing ring = PlainRing.of(5, 1);
+        List<Integer> owners = ring.owners(KEY);
+        if (hadValue) {
+            ring.put(1, KEY, "old");
+        }
+        WriteOptions replacing = WriteOptions.replacing(ring.read(1, KEY).context());
+        ring.cutOff(owners.subList(0, 2));
+
+        ring.nodes().put(owners.get(0), bytes(KEY), "left", replacing);
+        ring.nodes().put(owners.get(2), bytes(KEY), "right", replacing);
+        ring.settle();
+
+        ReadResult result = ring.read(1, KEY);
+        assertThrows(IllegalStateException.class, result::value);
+        assertEquals(List.of("left", "right"), texts(result.values()));
+    }
+}
