@@ -99,6 +99,10 @@ final class BacklogPass {
         return Math.min(cursor, withheldFrom);
     }
 
+    boolean isWithholding() {
+        return !withheld.isEmpty();
+    }
+
     /** Why records of a keyspace wait in the backlog. */
     Optional<String> withheld(String keyspace) {
         return Optional.ofNullable(withheld.get(keyspace));
@@ -112,7 +116,7 @@ final class BacklogPass {
     /** Lets it go on up to a position that can be read. */
     void advanceTo(long position) {
         limit = Math.max(limit, position);
-        if (!withheld.isEmpty()
+        if (isWithholding()
                 && (channel.takesRanks() || withheld.keySet().stream().noneMatch(channel.link()::sends))) {
             returnToWithheld();
         } else if (!closed && !isReading && read < limit && batches.size() < MOST_BATCHES) {

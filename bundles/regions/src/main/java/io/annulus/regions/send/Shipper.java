@@ -236,7 +236,9 @@ public final class Shipper {
         return new Progress(
                 local.epoch(),
                 isSending ? lagAt(first.cursor()) : Progress.NOT_SENDING,
-                isComplete(syncs.areSynced(keyspace.isEmpty() ? keyspaces() : List.of(keyspace))) && !isBeingRebuilt(),
+                isComplete(syncs.areSynced(keyspace.isEmpty() ? keyspaces() : List.of(keyspace)))
+                        && !isBeingRebuilt()
+                        && !isWithholding(),
                 isSyncingFirst,
                 status,
                 new Unsent(backlogMillis(), ownsNothing() ? 0 : ledger.remoteId(), periods));
@@ -331,6 +333,11 @@ public final class Shipper {
     private void store() {
         storedNanos = local.now();
         ledger.store(cursor(), local.wallMillis() - backlogMillis());
+    }
+
+    /** A wait to catch up then fails with the cause, whatever its keyspace, because the lag is that of the whole link. */
+    private boolean isWithholding() {
+        return first.isWithholding() || second.isWithholding();
     }
 
     /** Both passes have confirmed every entry before it. */

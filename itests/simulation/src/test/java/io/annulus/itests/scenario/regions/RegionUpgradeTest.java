@@ -9,6 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
+import io.annulus.api.Context;
+import io.annulus.api.ReadOptions;
 import io.annulus.api.WriteOptions;
 import io.annulus.api.admin.FeatureLevel;
 import io.annulus.api.message.Verb;
@@ -114,7 +116,7 @@ class RegionUpgradeTest {
         east.isolate(1);
         east.bootWithSkew(1, Duration.ofSeconds(3));
         rings.until(() -> east.serves(1));
-        east.put(1, "later", "salt", WriteOptions.acks(1));
+        east.put(1, "later", "salt", WriteOptions.acks(1).withContext(Context.NONE));
         byte[] bounded = east.table(1).read(bytes("later")).orElseThrow();
         rings.world.network().heal();
         west.catchUp(east);
@@ -171,8 +173,10 @@ class RegionUpgradeTest {
         west.stopAndStart(1);
         upgrade(east);
 
-        east.delete("gone");
-        east.put("later", "salt");
+        // Writes with a context leave no ranks, which that region could not read.
+        Context seen = east.get(1, "gone", ReadOptions.defaults()).context();
+        rings.await(east.keyspace(1).delete(bytes("gone"), WriteOptions.replacing(seen)));
+        east.put(1, "later", "salt", WriteOptions.replacing(Context.NONE));
         west.catchUp(east);
         rings.seconds(PURGE_SECONDS);
 
