@@ -6,6 +6,7 @@ import static java.util.stream.Collectors.joining;
 
 import io.annulus.api.Keyspace;
 import io.annulus.api.ReadResult;
+import io.annulus.api.Sibling;
 import io.annulus.api.type.Field;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -24,6 +25,9 @@ record Entry(String keyspace, String key, String type, long expiresMillis, Strin
     static final String DELETED = "(deleted)";
     static final String ABSENT = "(absent)";
 
+    /** Stands between the current values and those that were passed over. */
+    static final String PASSING_OVER = " > ";
+
     private static final int LONGEST_TEXT_BYTES = 40;
 
     static Entry parse(String line) {
@@ -41,10 +45,15 @@ record Entry(String keyspace, String key, String type, long expiresMillis, Strin
     }
 
     static String describe(ReadResult result) {
-        if (result instanceof ReadResult.Found) {
-            return describe(result.values());
+        String passedOver = result.passedOver().isEmpty() ? "" : PASSING_OVER + describeSiblings(result.passedOver());
+        if (result instanceof ReadResult.Found found) {
+            return describeSiblings(found.siblings()) + passedOver;
         }
-        return result instanceof ReadResult.Tombstone ? DELETED : ABSENT;
+        return (result instanceof ReadResult.Tombstone ? DELETED : ABSENT) + passedOver;
+    }
+
+    private static String describeSiblings(List<Sibling> siblings) {
+        return describe(siblings.stream().map(Sibling::value).toList());
     }
 
     private static String describe(List<byte[]> values) {

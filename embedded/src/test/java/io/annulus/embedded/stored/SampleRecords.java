@@ -48,6 +48,7 @@ final class SampleRecords {
     static final Increment NAMED_INCREMENT = new Increment(7, 1, 100);
 
     private static final WriteOptions ALL = WriteOptions.all();
+    private static final WriteOptions ADDING = ALL.withContext(Context.NONE);
 
     /** Above {@code separate.bytes} even when compressed, so the record goes to a value file. */
     private static final int LARGE_BYTES = 12_000;
@@ -97,6 +98,7 @@ final class SampleRecords {
         put(cluster.keyspace(1, CAUSAL), "hinted", bytes("value"), two);
         put(cluster.keyspace(2, LWW), "hinted-large", text(LARGE_BYTES), two);
         delete(cluster.keyspace(2, CAUSAL), "logged-plain", two);
+        put(cluster.keyspace(1, CAUSAL), "logged-overwritten", bytes("hinted"), two);
         for (int i = 0; i < 12; i++) {
             put(cluster.keyspace(1 + i % 2, "lz4"), "hinted-" + i, bytes("value " + i), WriteOptions.acks(1));
         }
@@ -113,10 +115,11 @@ final class SampleRecords {
             for (Duration ttl : List.of(Duration.ofMinutes(10), Duration.ofDays(2), Duration.ofDays(36_500))) {
                 put(keyspace, prefix + "ttl-" + ttl, bytes("value"), ALL.withTtlMillis(ttl.toMillis()));
             }
-            put(keyspace, prefix + "concurrent", bytes("first"), ALL);
-            put(cluster.keyspace(2, name), prefix + "concurrent", bytes("second"), ALL);
+            put(keyspace, prefix + "concurrent", bytes("first"), ADDING);
+            put(cluster.keyspace(2, name), prefix + "concurrent", bytes("second"), ADDING);
         }
         writeUnconfirmed(cluster.keyspace(1, CAUSAL), prefix);
+        writeRanked(cluster.keyspace(1, CAUSAL), cluster.keyspace(2, CAUSAL), prefix);
         expect(CAUSAL, prefix + "concurrent", Entry.BYTES, "first | second");
         writeTyped(cluster.keyspace(1, CAUSAL), cluster.keyspace(2, CAUSAL), prefix);
         for (String name : UNREPLICATED) {
@@ -134,7 +137,40 @@ final class SampleRecords {
         byte[] value = format.withEarliest(
                 format.delta(new byte[0], stamp, Optional.of(bytes("value"))), stamp.dot(), millis - 60_000);
         byte[] key = expect(CAUSAL, prefix + "unconfirmed", Entry.BYTES, "value");
-        await(keyspace.records().join(List.of(Map.entry(key, format.unsealed(value)))))
+        join(keyspace, key, format.unsealed(value));
+    }
+
+    /** What overwrites, deletes and updates leave from feature level 5. */
+    private void writeRanked(Keyspace here, Keyspace there, String prefix) {
+        byte[] unseen = overwriteAt(System.currentTimeMillis() - 1_000, "earlier");
+        for (String key : List.of("overwritten", "passed-over")) {
+            put(here, prefix + key, bytes("old"), ALL);
+            put(there, prefix + key, bytes("new"), ALL);
+        }
+        join(here, expect(CAUSAL, prefix + "passed-over", Entry.BYTES, "new" + Entry.PASSING_OVER + "earlier"), unseen);
+
+        byte[] deleted =
+                expect(CAUSAL, prefix + "deleted-over", Entry.BYTES, Entry.DELETED + Entry.PASSING_OVER + "earlier");
+        await(here.put(deleted, bytes("old"), ALL));
+        await(there.delete(deleted, ALL));
+        join(here, deleted, unseen);
+
+        byte[] updated = expect(CAUSAL, prefix + "updated", Entry.BYTES, "updated");
+        await(here.put(updated, bytes("old"), ALL));
+        long betweenMillis = System.currentTimeMillis() + 10;
+        SampleCluster.awaitThat("the clock has moved on", () -> System.currentTimeMillis() > betweenMillis + 10);
+        await(there.update(updated, values -> Optional.of(bytes("updated")), ReadOptions.defaults(), ALL));
+        kept.put(prefix + "before-update", Base64.getEncoder().encodeToString(overwriteAt(betweenMillis, "between")));
+    }
+
+    /** The record of an overwrite by a node that was cut off. */
+    private static byte[] overwriteAt(long millis, String value) {
+        return new RecordVersioning()
+                .overwriteOwn(new Stamp(new Dot(8, 1), millis << 16, 0), Optional.of(bytes(value)));
+    }
+
+    static void join(Keyspace keyspace, byte[] key, byte[] record) {
+        await(keyspace.records().join(List.of(Map.entry(key, record))))
                 .get(0)
                 .result()
                 .orElseThrow();
@@ -268,7 +304,7 @@ final class SampleRecords {
         for (String key : List.of("context-for-put", "context-for-delete")) {
             put(here, key, bytes("seen"), ALL);
             kept.put(key, context(here, key).toString());
-            put(there, key, bytes("unseen"), ALL);
+            put(there, key, bytes("unseen"), ADDING);
             expect(CAUSAL, key, Entry.BYTES, "seen | unseen");
         }
     }

@@ -29,7 +29,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Writes a new sample with the Annulus jars on the class path. It uses only classes that the first release has. */
+/** Writes a new sample with the Annulus jars on the class path. */
 public final class SampleWriter {
 
     private SampleWriter() {}

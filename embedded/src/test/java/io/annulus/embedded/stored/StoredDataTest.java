@@ -107,6 +107,12 @@ class StoredDataTest {
                 useCreatedKeyspace(cluster);
             }
             writeOnTop(cluster);
+            if (sample.format() >= 11) {
+                useRanks(cluster);
+            } else if (sample.format() == 10) {
+                await(cluster.node(3).topology().commitUpgrade());
+            }
+            overwriteSiblings(cluster);
         }
         try (SampleCluster cluster = start()) {
             assertHoldsExpected(cluster);
@@ -378,7 +384,7 @@ class StoredDataTest {
     private void writeOnTop(SampleCluster cluster, String prefix) {
         for (String name : List.of(CAUSAL, LWW)) {
             Keyspace keyspace = cluster.keyspace(3, name);
-            await(keyspace.put(bytes(prefix + "concurrent"), bytes("third"), ALL));
+            await(keyspace.put(bytes(prefix + "concurrent"), bytes("third"), ALL.withContext(Context.NONE)));
             assertNow(keyspace, prefix + "concurrent", name.equals(CAUSAL) ? "first | second | third" : "third");
             await(keyspace.put(bytes(prefix + "deleted"), bytes("back"), ALL));
             assertNow(keyspace, prefix + "deleted", "back");
@@ -391,6 +397,29 @@ class StoredDataTest {
             assertNow(cluster.keyspace(2, name), prefix + 0, "new");
         }
         changeTypedKeys(cluster.keyspace(3, CAUSAL), prefix);
+    }
+
+    /** The update has the rank of the value that it read, so it loses to an overwrite from between the two. */
+    private void useRanks(SampleCluster cluster) throws IOException {
+        assertEquals(5, Context.parse(sample.kept("context-for-put")).toBytes()[0], "the format of the context");
+        Keyspace causal = cluster.keyspace(3, CAUSAL);
+        for (String prefix : List.of("flushed-", "logged-")) {
+            byte[] between = Base64.getDecoder().decode(sample.kept(prefix + "before-update"));
+            SampleRecords.join(causal, bytes(prefix + "updated"), between);
+            assertNow(causal, prefix + "updated", "between" + Entry.PASSING_OVER + "updated");
+        }
+        for (String key : List.of("flushed-passed-over", "flushed-deleted-over")) {
+            await(causal.put(bytes(key), bytes("last"), ALL));
+            assertNow(causal, key, "last");
+        }
+    }
+
+    private void overwriteSiblings(SampleCluster cluster) {
+        Keyspace causal = cluster.keyspace(3, CAUSAL);
+        await(causal.put(bytes("flushed-concurrent"), bytes("only"), ALL));
+        assertNow(causal, "flushed-concurrent", "only");
+        await(causal.delete(bytes("logged-concurrent"), ALL));
+        assertNow(causal, "logged-concurrent", Entry.DELETED);
     }
 
     private void changeTypedKeys(Keyspace causal, String prefix) {
