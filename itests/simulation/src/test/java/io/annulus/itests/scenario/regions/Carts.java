@@ -3,8 +3,10 @@ package io.annulus.itests.scenario.regions;
 import static io.annulus.rig.sim.TestData.bytes;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.annulus.api.Context;
 import io.annulus.api.KeyspaceMode;
 import io.annulus.api.KeyspaceSettings;
+import io.annulus.api.WriteOptions;
 import io.annulus.replication.TombstoneConfig;
 import io.annulus.rig.sim.RingSetup;
 import io.annulus.rig.sim.SimulatedRing;
@@ -27,6 +29,11 @@ final class Carts {
         return SimulatedRing.of(nodes)
                 .keyspaces(shared, KeyspaceSettings.of("other", KeyspaceMode.CAUSAL, shared.copies()))
                 .tombstones(new TombstoneConfig(20_000, 6_000, Integer.MAX_VALUE));
+    }
+
+    /** Adds a sibling. Unlike an overwrite it leaves no ranks, so a region below feature level 5 can store it. */
+    static void add(SimulatedRing region, String key, String value) {
+        region.put(1, key, value, WriteOptions.replacing(Context.NONE));
     }
 
     static String keyWhere(SimulatedRing region, Predicate<List<Integer>> owners) {

@@ -62,8 +62,8 @@ class RegionMergesTest extends RegionExports {
     void theExportOfARegionThatWasDetachedBelowTheThirdLevelIsNotMergedIntoItsFormerSender() throws Exception {
         SimulatedRegion north = rings.region("north", setup().featureLevel(FeatureLevel.SECOND));
         rings.link(east, north, Direction.SEND);
-        east.put("gone", "tea");
-        east.put("kept", "milk");
+        Carts.add(east, "gone", "tea");
+        Carts.add(east, "kept", "milk");
         north.catchUp(east);
         east.detach(north);
         north.detach(east);

@@ -78,7 +78,7 @@ class RegionOldDataTest {
     void anOldSiblingIsHeldBackBesideANewOneAndReportedUntilItIsDeleted() {
         shareKeys(RegionLink.Direction.BOTH);
         missThePurge(Absence.DETACHED);
-        west.put("gone", "young");
+        Carts.add(west, "gone", "young");
         rings.seconds(70);
         assertEquals(Set.of(), east.get("gone"));
         assertTrue(west.annulus(1).diagnose().stream()

@@ -41,7 +41,7 @@ class ThirdRegionDataTest {
     @BeforeEach
     void shareKeys() {
         rings.link(east, west);
-        List.of("gone", "kept", "other").forEach(key -> east.put(key, "tea"));
+        List.of("gone", "kept", "other").forEach(key -> Carts.add(east, key, "tea"));
         west.catchUp(east);
     }
 
