@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** A value from a clock that is ahead exists only in hints, so the write that replaces it has an earlier timestamp. */
 class FutureHintsTest {
     private static final TombstoneConfig PERIODS = new TombstoneConfig(60_000, 6_000, 30_000);
+    private static final WriteOptions ALONE = WriteOptions.acks(1).withSloppy(true);
     private static final int HOLDER = 5;
 
     private final SimulatedRing store =
@@ -43,6 +44,26 @@ class FutureHintsTest {
         assertEquals(List.of(), read(key));
         store.annulus(HOLDER).releaseHeldHints(true);
         store.until(() -> read(key).equals(List.of("hinted")));
+    }
+
+    /** The context of an overwrite has its rank, so the delete takes that time too. */
+    @Test
+    void theTombstoneOfAnOverwriteStaysUntilItsTimeAndAcceptsLaterPuts() {
+        store.seconds(6);
+        store.isolate(HOLDER);
+        store.bootWithSkew(HOLDER, Duration.ofDays(1));
+        store.seconds(8);
+        Context seen = store.put(HOLDER, key, "hinted", ALONE).context();
+        store.await(store.keyspace(1).delete(key, WriteOptions.all().withContext(seen)));
+        store.seconds(120);
+        comeBack(true);
+
+        assertTrue(store.owners(key).stream().allMatch(owner -> store.holds(owner, key)));
+        assertEquals(List.of(), read(key));
+        store.put(1, key, "later", WriteOptions.defaults());
+        assertEquals(
+                "later",
+                new String(store.await(store.keyspace(2).get(key)).value().orElseThrow(), UTF_8));
     }
 
     @Test
@@ -112,7 +133,7 @@ class FutureHintsTest {
 
     private Context writeHint(byte[] written) {
         store.seconds(8);
-        return store.put(HOLDER, written, "hinted", WriteOptions.acks(1).withSloppy(true))
+        return store.put(HOLDER, written, "hinted", ALONE.withContext(Context.NONE))
                 .context();
     }
 

@@ -69,7 +69,8 @@ class OneWrongClockTest {
         restartOwner(86_400);
         store.isolate(OWNER);
         store.seconds(8);
-        Context written = put(OWNER, ALONE);
+        // The delete of an overwrite would take its time, and not be purged.
+        Context written = put(OWNER, ALONE.withContext(Context.NONE));
         store.node(OWNER).crash();
         store.world.network().heal();
         store.await(store.keyspace(1).delete(key, WriteOptions.replacing(written)));

@@ -120,17 +120,15 @@ class RetirementTest {
     @Test
     void aKeyTakesWritesAfterItsFenceIsRetired() {
         Keyspace keyspace = store.keyspace(1);
+        WriteOptions beside = WriteOptions.all().withContext(Context.NONE);
         WriteId fenced = keyspace.newWriteId(VALUE);
         WriteId live = keyspace.newWriteId(VALUE);
         assertEquals(fenced.origin(), live.origin());
         assertEquals(WriteFate.NOT_APPLIED, store.await(keyspace.outcome(VALUE, fenced)));
-        store.await(keyspace.put(VALUE, new byte[8], WriteOptions.all().withWriteId(live)));
+        store.await(keyspace.put(VALUE, new byte[8], beside.withWriteId(live)));
         store.world.runFor(row.timeToRetire());
 
-        assertEquals(
-                3,
-                store.await(keyspace.put(VALUE, new byte[1], WriteOptions.all()))
-                        .siblings());
+        assertEquals(3, store.await(keyspace.put(VALUE, new byte[1], beside)).siblings());
     }
 
     private boolean isReported() {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.annulus.api.Context;
 import io.annulus.api.Expiry;
 import io.annulus.api.KeyspaceMode;
 import io.annulus.api.KeyspaceSettings;
@@ -150,7 +151,7 @@ class StaleHoldersTest {
         start(Mode.CAUSAL, 4);
         byte[] key = keysWhere(true).get(0);
         missTheDeleteAndThePurge(key, () -> store.isolate(X));
-        store.put(X, key, "young", WriteOptions.acks(1));
+        store.put(X, key, "young", beside(1));
 
         store.world.network().heal();
         store.until(() -> store.hasProblem(X, Problem.HINTS));
@@ -162,13 +163,14 @@ class StaleHoldersTest {
         assertEquals(List.of("old", "young"), readEverywhere(key));
     }
 
-    @Test
-    void aWriteOfARemovedNodeDoesNotCarryAnOldSiblingIntoTheNewRing() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aWriteOfARemovedNodeDoesNotCarryAnOldSiblingIntoTheNewRing(boolean isPlain) {
         start(Mode.CAUSAL, 4);
         byte[] key = keysWhere(true).get(0);
         missTheDeleteAndThePurge(key, () -> store.node(X).pause(LIMIT));
 
-        store.keyspace(X).put(key, bytes("young"), WriteOptions.defaults());
+        store.keyspace(X).put(key, bytes("young"), isPlain ? WriteOptions.defaults() : beside(2));
         store.node(X).resume();
         store.seconds(30);
 
@@ -215,16 +217,16 @@ class StaleHoldersTest {
         store.restart(X);
         store.until(() -> standing() == Standing.AMNESIAC);
         store.drop(Verb.COPY_REQUEST, Verb.JOURNAL_OFFER);
-        store.await(store.keyspace(X).firstOwners(1).put(key, bytes("held"), WriteOptions.acks(1)));
+        store.await(store.keyspace(X).firstOwners(1).put(key, bytes("held"), beside(1)));
         store.seconds(PERIODS.keepMillis() / 1_000);
         if (hasYoungSibling) {
-            store.put(1, key, "young", WriteOptions.acks(3));
+            store.put(1, key, "young", beside(3));
         }
         store.commit(store.readmitting(X));
         store.until(() -> !stored(X, key).contains("held"));
         store.seconds(2);
 
-        store.put(X, key, "later", WriteOptions.defaults());
+        store.put(X, key, "later", beside(2));
         store.deliverAll();
         store.awaitSettled();
         store.annulus(X).releaseHeldHints(true);
@@ -391,6 +393,10 @@ class StaleHoldersTest {
                 .orElseThrow();
         assertEquals(List.of(), store.read(1, key, ReadOptions.all()));
         store.awaitPurge(key);
+    }
+
+    private static WriteOptions beside(int acks) {
+        return WriteOptions.acks(acks).withContext(Context.NONE);
     }
 
     private void start(Mode chosen, int size) {

@@ -2,6 +2,7 @@ package io.annulus.itests.scenario.repair;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.annulus.api.Context;
 import io.annulus.api.KeyspaceMode;
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.ReadOptions;
@@ -37,7 +38,8 @@ class LargeHintTest {
     private static final byte[] KEY = {1};
     private static final int PUTS = 24;
     private static final int VALUE_BYTES = 1_000_000;
-    private static final WriteOptions SLOPPY = WriteOptions.acks(1).withSloppy(true);
+    private static final WriteOptions PLAIN = WriteOptions.acks(1).withSloppy(true);
+    private static final WriteOptions BLIND = PLAIN.withContext(Context.NONE);
 
     private SimulatedRing nodes;
     private int owner;
@@ -63,7 +65,7 @@ class LargeHintTest {
     void putsBeyondTheLimitAreRefusedAndTheAcknowledgedOnesArrive() {
         List<CompletionStage<?>> puts = new ArrayList<>();
         for (int i = 0; i < PUTS; i++) {
-            puts.add(nodes.keyspace(standIn).put(KEY, value(i), SLOPPY));
+            puts.add(nodes.keyspace(standIn).put(KEY, value(i), BLIND));
             // The second half is concurrent.
             if (i < PUTS / 2) {
                 succeeds(puts.get(i));
@@ -81,11 +83,20 @@ class LargeHintTest {
     @Test
     void concurrentPutsDoNotPassTheLimit() {
         List<CompletionStage<?>> puts = IntStream.range(0, PUTS)
-                .<CompletionStage<?>>mapToObj(i -> nodes.keyspace(standIn).put(KEY, value(i), SLOPPY))
+                .<CompletionStage<?>>mapToObj(i -> nodes.keyspace(standIn).put(KEY, value(i), BLIND))
                 .toList();
 
         assertEquals(4, puts.stream().filter(this::succeeds).count());
         assertEquals(4, valuesAfterHandoff().size());
+    }
+
+    @Test
+    void plainPutsReplaceEachOtherInTheHint() {
+        for (int i = 0; i < PUTS; i++) {
+            nodes.await(nodes.keyspace(standIn).put(KEY, value(i), PLAIN));
+        }
+
+        assertEquals(Set.of(PUTS - 1), valuesAfterHandoff());
     }
 
     @Test

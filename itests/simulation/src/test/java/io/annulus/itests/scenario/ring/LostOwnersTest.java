@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.api.Guarantee;
 import io.annulus.api.GuaranteeNotMetException;
+import io.annulus.api.Keyspace;
 import io.annulus.api.KeyspaceMode;
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.KeyspaceStorage;
@@ -15,12 +16,16 @@ import io.annulus.api.ReadOptions;
 import io.annulus.api.WriteOptions;
 import io.annulus.api.admin.DoubtReport;
 import io.annulus.api.admin.FeatureLevel;
+import io.annulus.api.bulk.Cursor;
 import io.annulus.api.repair.Repairs;
 import io.annulus.api.ring.RingChange;
 import io.annulus.rig.sim.RingSetup;
 import io.annulus.rig.sim.SimulatedRing;
 import io.annulus.spi.consensus.AcceptedLosses;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -81,6 +86,20 @@ class LostOwnersTest {
         assertInDoubt(survivor);
         ring.repairs(survivor, Repairs::acceptLoss);
         assertEquals(List.of("Faro"), ring.read(survivor, bytes(KEY), ReadOptions.defaults()));
+    }
+
+    @Test
+    void updatesAndExportsFail() {
+        start(SimulatedRing.of(5), 2);
+        lose(Loss.REMOVED_TOGETHER);
+        Keyspace keyspace = ring.keyspace(survivor);
+
+        Throwable update = ring.failure(keyspace.update(bytes(KEY), values -> Optional.of(bytes("Faro"))));
+        Throwable export = ring.failure(export(keyspace, Cursor.start()));
+
+        assertInstanceOf(GuaranteeNotMetException.class, update);
+        assertInstanceOf(GuaranteeNotMetException.class, export);
+        assertEquals(List.of("Lisbon"), ring.read(survivor, bytes(KEY), ReadOptions.quorum()));
     }
 
     @Test
@@ -224,6 +243,12 @@ class LostOwnersTest {
             case REPLACED -> new RingChange.Replace(ring.id(owner), ring.member(6 + lost.indexOf(owner)));
             case REBUILT -> ring.readmitting(owner);
         };
+    }
+
+    private static CompletionStage<Boolean> export(Keyspace keyspace, Cursor cursor) {
+        return keyspace.records().readBeyondDoubt(cursor).thenCompose(page -> page.next()
+                .map(next -> export(keyspace, next))
+                .orElse(CompletableFuture.completedStage(true)));
     }
 
     private void assertInDoubt(int node) {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.annulus.api.Context;
 import io.annulus.api.OverloadedException;
 import io.annulus.api.ReadOptions;
 import io.annulus.api.WriteOptions;
@@ -193,7 +194,7 @@ class FullDiskTest {
     void aDeleteThatLeavesASiblingMayUseTheReserve() {
         ring = setup(3, "causal").start();
         WriteResult first = ring.put(1, KEY, "a", WriteOptions.all());
-        ring.put(2, KEY, "b", WriteOptions.all());
+        ring.put(2, KEY, "b", WriteOptions.all().withContext(Context.NONE));
         fill(ring.running());
 
         ring.await(ring.keyspace(1).delete(KEY, WriteOptions.all().withContext(first.context())));
