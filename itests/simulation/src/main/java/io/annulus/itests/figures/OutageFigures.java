@@ -56,7 +56,8 @@ final class OutageFigures implements Measurement {
         return operation.isOk()
                 || operation
                         .answer()
-                        .filter(answer -> answer.error().equals(Answer.HOLDERS_UNKNOWN) || answer.error().equals(Answer.REPEATED))
+                        .filter(answer -> answer.error().equals(Answer.HOLDERS_UNKNOWN)
+                                || answer.error().equals(Answer.REPEATED))
                         .isPresent();
     }
 

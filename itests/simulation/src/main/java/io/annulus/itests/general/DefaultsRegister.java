@@ -36,7 +36,7 @@ final class DefaultsRegister {
                 turn.update(function -> Blocking.await(keyspace.update(
                         key, values -> Optional.of(Codecs.LONG.encode(function.apply(valueOf(values)))))));
             case 5 -> turn.write(null, () -> Blocking.await(keyspace.delete(key)));
- default -> turn.read(() -> valueOf(Blocking.await(keyspace.get(key)).values()));
+            default -> turn.read(() -> valueOf(Blocking.await(keyspace.get(key)).values()));
         }
     }
 

@@ -18,7 +18,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -170,6 +169,14 @@ final class Ledger {
                         : record.values().stream().map(StoredValue::bytes).toList());
     }
 
+    /** The promises that quorum reads must keep now. */
+    List<Fact> overlapping(Region region) {
+        return factsOf(region).values().stream()
+                .flatMap(List::stream)
+                .filter(Fact::overlaps)
+                .toList();
+    }
+
     /** The promises that a region has made in the generation of a call before it began. */
     Stream<Fact> facts(Call call) {
         return factsOf(call.region()).values().stream()
@@ -227,7 +234,18 @@ final class Ledger {
         released.getOrDefault(key, List.of()).stream()
                 .filter(ended ->
                         ended.region() == read.region() && holds(ended.fact(), read) && owed.test(ended.fact()))
-                .forEach(ended -> stage.checks.skip(ended.cause()));
+                .forEach(ended -> {
+                    if (stage.checks.isOwed(
+                            ended.cause().when(!read.region().doubted.contains(ended.fact())))) {
+                        require(
+                                read.region(),
+                                ended.fact().write(),
+                                shown,
+                                "doubt",
+                                how + " at " + read,
+                                isCurrentOnly);
+                    }
+                });
     }
 
     /**

@@ -168,12 +168,17 @@ final class NodeWork {
                 .isPresent();
     }
 
-    /** Below feature level 3, an edit or a missed purge is reported with the advice to upgrade. */
+    /** Below feature level 3, an edit or a missed purge is reported with the advice to upgrade. So is a region that cannot store another's overwrites. */
     void upgradeIfAdvised(Region region) {
-        if (region.serving()
+        boolean holdsUpLink = stage.regions.stream()
+                .flatMap(Region::serving)
                 .flatMap(node -> node.annulus().orElseThrow().diagnose().stream())
-                .anyMatch(problem ->
-                        problem.kind().equals("definition") || problem.message().contains("kv:upgrade"))) {
+                .anyMatch(problem -> problem.message().contains("region " + region + " needs feature level"));
+        if (holdsUpLink
+                || region.serving()
+                        .flatMap(node -> node.annulus().orElseThrow().diagnose().stream())
+                        .anyMatch(problem -> problem.kind().equals("definition")
+                                || problem.message().contains("kv:upgrade"))) {
             upgrade(region);
         }
     }
@@ -248,11 +253,15 @@ final class NodeWork {
         }
         cut.cancel();
         stage.note("OPERATOR finds " + dead + " dead");
+        List<Fact> promised = stage.ledger.overlapping(region);
         for (RingMember member : dead) {
             region.node(member.node()).node().die();
             region.lose(member.node().name());
         }
         stage.ledger.loseMajority(region);
+        if (region.isAt(FeatureLevel.FIFTH)) {
+            region.doubted.addAll(promised);
+        }
         stage.pause(4_000, 6_000);
         return rings.bury(region, dead);
     }

@@ -31,7 +31,7 @@ record Ranks(Stage stage) {
     /** The result of an update ranks as the values that it has read. Without any, it ranks as an earlier delete. */
     void inherit(Write update, Set<String> read) {
         if (update.key.space().isCausal()) {
- update.isUpdate = true;
+            update.isUpdate = true;
             update.rankNanos = stage.ledger.find(update.key, read).stream()
                     .mapToLong(old -> old.rankNanos)
                     .max()
@@ -98,7 +98,10 @@ record Ranks(Stage stage) {
     /** An update does not show its function what was passed over, and reports the removal only once it has succeeded. */
     private boolean mayGoUnreported(Write write) {
         return !areHeard()
-                || stage.ledger.writes(write.key).anyMatch(other -> other.isUpdate && other != write && !other.isRefused && other.end == Long.MAX_VALUE);
+                || stage.ledger
+                        .writes(write.key)
+                        .anyMatch(other ->
+                                other.isUpdate && other != write && !other.isRefused && other.end == Long.MAX_VALUE);
     }
 
     private Stream<Write> overwritesBeside(Write write) {

@@ -96,9 +96,12 @@ final class Reads {
                                     + " without a reason");
         }
         if (!call.space().isCausal() && !result.passedOver().isEmpty()) {
- call.stage().violation("discard", "a read of " + call.space().keyspace + " at " + call + " has passed over a value");
- }
- return new Seen(Call.texts(result.values()), Call.texts(current(result)), result.context(), result.receipt());
+            call.stage()
+                    .violation(
+                            "discard",
+                            "a read of " + call.space().keyspace + " at " + call + " has passed over a value");
+        }
+        return new Seen(Call.texts(result.values()), Call.texts(current(result)), result.context(), result.receipt());
     }
 
     static List<byte[]> current(ReadResult result) {

@@ -63,6 +63,9 @@ final class Region {
     /** The nodes that have lost data since the ring was last found repaired. */
     final Set<String> unrepaired = new HashSet<>();
 
+    /** The promises of a majority that has died. A read that claims an overlap owes them until the loss is accepted, or more data is lost or replaced. */
+    final Set<Fact> doubted = new HashSet<>();
+
     /** The keyspaces without whose files the operator has last started a node. */
     final Map<SimulatedAnnulus, List<Space>> missingFiles = new HashMap<>();
 
@@ -169,6 +172,7 @@ final class Region {
     /** @param keys those whose data may be other than before */
     void newEra(Excuse cause, Predicate<Key> keys) {
         era++;
+        doubted.clear();
         stage.upsets.add(cause, this, keys);
     }
 
@@ -220,6 +224,7 @@ final class Region {
     }
 
     void lose(String node, Predicate<Key> keys) {
+        doubted.clear();
         unrepaired.add(node);
         losses++;
         lastLost = node;

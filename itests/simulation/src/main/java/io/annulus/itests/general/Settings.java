@@ -97,7 +97,10 @@ final class Settings implements Seams {
         for (Map.Entry<String, String> key : keys.entrySet()) {
             configuration = configuration.with(key.getKey(), key.getValue());
         }
-        return new Wiring(configuration, List.of(new Union()), stage.ranks.areHeard() ? List.of(this::checkDiscarded) : List.of());
+        return new Wiring(
+                configuration,
+                List.of(new Union()),
+                stage.ranks.areHeard() ? List.of(this::checkDiscarded) : List.of());
     }
 
     private void checkDiscarded(DiscardedWrite write) {

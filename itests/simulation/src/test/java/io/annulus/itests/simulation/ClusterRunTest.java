@@ -3,8 +3,8 @@ package io.annulus.itests.simulation;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.annulus.simulator.history.Answer;
 import io.annulus.simulator.Fault;
+import io.annulus.simulator.history.Answer;
 import io.annulus.simulator.history.Answer.Ending;
 import java.util.EnumSet;
 import java.util.List;
@@ -46,9 +46,9 @@ class ClusterRunTest {
         RunResult result = ClusterRun.of(RunConfig.calm(7));
         assertEquals(List.of(), result.violations());
         long repeated = result.history().operations().stream()
- .flatMap(operation -> operation.answer().stream())
- .filter(answer -> answer.error().equals(Answer.REPEATED))
- .count();
- assertEquals(result.history().operations().size(), result.endings().get(Ending.OK) + repeated);
+                .flatMap(operation -> operation.answer().stream())
+                .filter(answer -> answer.error().equals(Answer.REPEATED))
+                .count();
+        assertEquals(result.history().operations().size(), result.endings().get(Ending.OK) + repeated);
     }
 }

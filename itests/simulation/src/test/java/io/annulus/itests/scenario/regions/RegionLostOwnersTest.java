@@ -10,10 +10,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.api.KeyspaceMode;
 import io.annulus.api.KeyspaceSettings;
+import io.annulus.api.ReadOptions;
 import io.annulus.api.ring.RingChange;
 import io.annulus.rig.sim.SimulatedRegion;
 import io.annulus.rig.sim.SimulatedRegions;
-import java.util.Set;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -36,7 +37,7 @@ class RegionLostOwnersTest {
 
         west.recover(1);
         west.catchUp(east);
-        assertEquals(Set.of("tea"), west.get("cart"));
+        assertEquals(List.of("tea"), west.read(1, bytes("cart"), ReadOptions.quorum()));
     }
 
     @Test
@@ -56,7 +57,7 @@ class RegionLostOwnersTest {
 
         rings.await(west.topology(1).pause(job, false));
         west.catchUp(east);
-        assertEquals(Set.of("tea"), west.get(key));
+        assertEquals(List.of("tea"), west.read(1, bytes(key), ReadOptions.quorum()));
     }
 
     @ParameterizedTest
