@@ -86,6 +86,7 @@ final class Absences {
         }
     }
 
+    /** @param members including those that are joining */
     void onRing(Set<NodeId> members) {
         peers.keySet().retainAll(members);
         for (NodeId member : members) {
@@ -121,7 +122,18 @@ final class Absences {
             return List.of();
         }
         boolean walks = !isCalm || known.notable().size() > MOST_ASKED || peers.size() <= 2 * MOST_ASKED;
-        return choose(walks ? owners.list().standIns() : known.notable(), owners, since, known.returns());
+        return choose(walks ? standInsOf(placement) : known.notable(), owners, since, known.returns());
+    }
+
+    /** While a key moves, its writes also use the stand-ins of the next ring, which include the joining nodes. */
+    private static List<RingMember> standInsOf(Placement placement) {
+        List<RingMember> present = placement.replicas().read().list().standIns();
+        return placement.replicas().write().size() == 1
+                ? present
+                : placement.replicas().write().stream()
+                        .flatMap(set -> set.list().standIns().stream())
+                        .distinct()
+                        .toList();
     }
 
     private List<RingMember> choose(List<RingMember> candidates, ReplicaSet owners, long since, long[] returns) {
@@ -175,7 +187,7 @@ final class Absences {
                 .toArray();
         long heardMillis = Long.MAX_VALUE;
         List<RingMember> notable = new ArrayList<>();
-        for (RingMember member : node.ring().members()) {
+        for (RingMember member : node.ring().presentAndFutureMembers()) {
             Peer peer = peers.get(member.node());
             if (peer != null && member.weight() > 0) {
                 boolean isUp = peer.returnedMillis != ABSENT;

@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Starts the reads that this node coordinates. Owned by the event loop. */
 public final class Reads {
@@ -198,7 +199,9 @@ public final class Reads {
         Set<NodeId> members = ring.members().stream().map(RingMember::node).collect(Collectors.toSet());
         times.retain(members);
         cold.onRing(members);
-        absences.onRing(members);
+        absences.onRing(Stream.concat(ring.members().stream(), ring.targetMembers().stream())
+                .map(RingMember::node)
+                .collect(Collectors.toSet()));
     }
 
     /** The number of reads and forwarded writes so far. */

@@ -1,7 +1,10 @@
 package io.annulus.itests.scenario.plain;
 
+import static io.annulus.rig.sim.TestData.bytes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.annulus.api.message.Verb;
+import io.annulus.rig.sim.SimulatedRing;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -60,6 +63,27 @@ class ReturningOwnersTest {
         assertEquals(Optional.of("v100"), ring.get(client, "key"));
         ring.settle();
         assertEquals(Optional.of("v100"), ring.get(client, "key"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3})
+    void getsFindThePutsThatAJoiningNodeTookAsAStandIn(long seed) {
+        PlainRing ring = PlainRing.of(3, seed);
+        SimulatedRing nodes = ring.nodes();
+        nodes.addSpares(2);
+        nodes.drop(Verb.COPY_REQUEST);
+        nodes.commit(nodes.joining(4), nodes.joining(5));
+        nodes.seconds(2);
+        List<String> keys = IntStream.range(0, 1_500)
+                .mapToObj(i -> "k" + i)
+                .filter(key -> nodes.replicas(bytes(key)).takesWrites(nodes.id(4)))
+                .filter(key -> !nodes.replicas(bytes(key)).takesWrites(nodes.id(5)))
+                .toList();
+        ring.kill(AWAY);
+        keys.forEach(key -> ring.put(SURVIVOR, key, MISSED));
+        ring.restart(AWAY);
+
+        assertEquals(List.of(), keys.stream().filter(key -> ring.get(1, key).isEmpty()).toList());
     }
 
     /** Returns the keys whose latest put two of their owners lack, at the moment when all nodes see each other again. */
