@@ -26,6 +26,8 @@ import java.util.stream.Stream;
  */
 final class Connectivity {
 
+    static final String OUTDATED = "outdated";
+
     private static final long REPAIR_LOOK_NANOS = 500_000_000L;
 
     /** Some connected nodes, for as long as nothing changes. Sides are compared by identity. */
@@ -83,7 +85,7 @@ final class Connectivity {
         List<SimulatedAnnulus> running =
                 region.nodes.stream().filter(node -> node.node().isRunning()).toList();
         List<List<SimulatedAnnulus>> groups = isCalm(running) ? groupsOf(running) : List.of();
-        if (groups.isEmpty()) {
+        if (groups.isEmpty() || sides.size() != 1 && groups.size() == 1 && isAnyOutdated(running)) {
             sides = List.of();
             return sides;
         }
@@ -121,6 +123,14 @@ final class Connectivity {
                 && node.annulus().orElseThrow().keyspace(Space.CAUSAL.keyspace).isPresent()
                 && node.node().storage().status().state() == StorageStatus.State.OPEN
                 && !FillingDisks.isFull(node);
+    }
+
+    /** After half of {@code tombstone.hours}, an outage ends only when the node has learned that it is still a member. */
+    private boolean isAnyOutdated(List<SimulatedAnnulus> running) {
+        return stage.plan.has(Ingredient.PURGE)
+                && running.stream()
+                        .flatMap(node -> node.annulus().orElseThrow().diagnose().stream())
+                        .anyMatch(problem -> problem.kind().equals(OUTDATED));
     }
 
     /** Asking the region is expensive. */

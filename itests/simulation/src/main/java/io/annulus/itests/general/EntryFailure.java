@@ -2,13 +2,19 @@ package io.annulus.itests.general;
 
 import io.annulus.api.AnnulusException;
 import io.annulus.api.KeyspaceSettings;
+import io.annulus.api.admin.Problem;
+import io.annulus.api.cluster.NodeId;
 import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.Token;
 import io.annulus.itests.general.Connectivity.Side;
 import io.annulus.testkit.wiring.SimulatedAnnulus;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** A default call that has failed. Every call must succeed on a whole ring, and a put or delete wherever W members are connected. */
 record EntryFailure(Key key, EntryCall failed, AnnulusException failure) {
+
+    private static final Set<String> FAULTS = Set.of(Problem.SLOW_DISK, Problem.HUNG_DISK, Connectivity.OUTDATED);
 
     void judge() {
         Stage stage = failed.call.stage();
@@ -21,22 +27,29 @@ record EntryFailure(Key key, EntryCall failed, AnnulusException failure) {
                                 + failure));
     }
 
-    /** These faults are too expensive to look for before a call has failed. Writes go on in a range in doubt. */
+    /**
+     * A sync may outlast the fault that made it slow. An unfinished restore refuses calls that depend on missing keys. Puts and deletes go on in
+     * a range in doubt.
+     */
     private boolean reportsCause(SimulatedAnnulus node) {
-        return node.annulus().orElseThrow().diagnose().stream()
-                .anyMatch(
-                        problem -> problem.stopsService() || problem.kind().equals("doubt") && !failed.isPlainWrite());
+        return InPlaceRestores.knowsOfRestore(node)
+                || node.annulus().orElseThrow().diagnose().stream()
+                        .anyMatch(problem -> problem.stopsService()
+                                || FAULTS.contains(problem.kind())
+                                || problem.kind().equals("doubt") && !failed.isPlainWrite());
     }
 
     private boolean hasEnoughMembers(Side side) {
         KeyspaceSettings settings = failed.call.keyspace().settings();
         Ring ring = Region.ringOf(failed.call.node());
+        Set<NodeId> connected = side.nodes.stream().map(Region::idOf).collect(Collectors.toSet());
         long members = ring.members().stream()
-                .filter(member -> member.weight() > 0
-                        && side.nodes.stream().map(Region::idOf).anyMatch(member.node()::equals))
+                .filter(member -> member.weight() > 0 && connected.contains(member.node()))
+                .filter(member -> ring.targetMembers().stream()
+                        .anyMatch(target -> target.weight() > 0 && target.node().equals(member.node())))
                 .count();
         return settings.sloppy()
-                && members
-                        >= ring.replicas(Token.of(key.bytes()), settings).read().writes();
+                && ring.replicas(Token.of(key.bytes()), settings).write().stream()
+                        .allMatch(set -> members >= set.writes());
     }
 }

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The default calls on one key, which must behave as an entry of a map. It is judged once, after the run. */
@@ -62,9 +63,16 @@ final class EntryHistory {
             return;
         }
         for (EntryCall read : reads) {
-            List<EntryCall> owed = writes.stream()
-                    .filter(write -> promises.reaches(write, read) && stage.checks.isOwed(promises.excuse(write, read)))
+            List<EntryCall> reached = writes.stream()
+                    .filter(write -> promises.reaches(write, read))
                     .toList();
+            List<EntryCall> owed = reached.stream()
+                    .filter(write -> promises.excuse(write, read).isEmpty())
+                    .toList();
+            if (!reached.isEmpty()) {
+                // Each read counts as one check, of the last write.
+                stage.checks.isOwed(promises.excuse(reached.get(reached.size() - 1), read));
+            }
             requireLatest(read, owed, writes);
             requireCause(read);
             owed.stream().filter(EntryCall::isDone).forEach(write -> requireKept(read, write, writes));
@@ -108,9 +116,13 @@ final class EntryHistory {
                         .filter(write -> write.kind == Kind.DELETE && write.start < read.end)
                         .toList()
                 : writersOf(read.seen);
-        long current = shown.stream().filter(write -> !isBeaten(write, owed)).count();
+        int needed = read.seen.size() > 1 ? 2 : 1;
+        long current = IntStream.range(0, shown.size())
+                .filter(i -> !isBeaten(shown.get(shown.size() - 1 - i), owed))
+                .limit(needed)
+                .count();
         boolean mayBeEmpty = read.seen.isEmpty() && owed.stream().allMatch(write -> write.kind == Kind.DELETE);
-        if (!mayBeEmpty && current < (read.seen.size() > 1 ? 2 : 1)) {
+        if (!mayBeEmpty && current < needed) {
             report("latest", read, "is behind " + owed.subList(Math.max(0, owed.size() - 3), owed.size()));
         }
         if (read.seen.size() == 1) {

@@ -79,7 +79,7 @@ record EntryPromises(Stage stage, Key key, long firstNanos) {
         }
         boolean isLater = earlier.isDone() && earlier.isQueuedBefore(later)
                 || earlier.appliedNanos < later.startNanos - RESOLUTION_NANOS;
-        return isLater && stage.checks.isOwed(wrongClock(earlier, later.startNanos, later.endNanos));
+        return isLater && wrongClock(earlier, later.startNanos, later.endNanos).isEmpty();
     }
 
     /** Present if a write's timestamp may be above those that are given out between two times. It may have inherited that of any earlier write. */

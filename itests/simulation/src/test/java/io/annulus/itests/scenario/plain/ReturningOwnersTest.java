@@ -83,7 +83,9 @@ class ReturningOwnersTest {
         keys.forEach(key -> ring.put(SURVIVOR, key, MISSED));
         ring.restart(AWAY);
 
-        assertEquals(List.of(), keys.stream().filter(key -> ring.get(1, key).isEmpty()).toList());
+        assertEquals(
+                List.of(),
+                keys.stream().filter(key -> ring.get(1, key).isEmpty()).toList());
     }
 
     /** Returns the keys whose latest put two of their owners lack, at the moment when all nodes see each other again. */
