@@ -18,6 +18,7 @@ import io.annulus.api.ReplicaAnswer.Outcome;
 import io.annulus.api.UnavailableException;
 import io.annulus.api.WriteOptions;
 import io.annulus.api.WriteResult;
+import io.annulus.api.cluster.MemberStatus;
 import io.annulus.api.message.CoordinateRequest;
 import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.RingState.Standing;
@@ -59,6 +60,22 @@ final class RingChangeTest {
         assertEquals(2, result.receipt().ringEpoch());
         assertTrue(holders("b", 0, 1, 2) >= 2 && holders("b", 3, 4, 5) >= 2);
         cluster.settle();
+    }
+
+    @Test
+    void aSetWithoutStandInsBorrowsAnOwnerOfTheOther() {
+        cluster.adopt(copying);
+        IntStream.of(1, 2, 5).forEach(i -> cluster.believe(cluster.host(i), MemberStatus.DOWN));
+
+        WriteResult result = cluster.await(cluster.host(0)
+                .keyspace()
+                .put(KEY, bytes("a"), WriteOptions.defaults().withSloppy(true)));
+
+        assertEquals(Guarantee.SLOPPY, result.receipt().guarantee());
+        cluster.host(0).node.kill();
+        IntStream.of(1, 2, 5).forEach(i -> cluster.believe(cluster.host(i), MemberStatus.UP));
+        cluster.runMillis(20_000);
+        assertEquals(5, holders("a", 1, 2, 3, 4, 5));
     }
 
     @Test

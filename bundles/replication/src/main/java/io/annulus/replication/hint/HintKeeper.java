@@ -82,7 +82,7 @@ public record HintKeeper(NodeContext node, HintStore hints, HintSpace space, Ver
         List<NodeId> others = placement.get().writers().stream()
                 .filter(other -> isForAll || node.isReachable(other))
                 .map(RingMember::node)
-                .filter(other -> !other.equals(custody.owner()))
+                .filter(other -> !other.equals(custody.owner()) && !other.equals(node.self()))
                 .toList();
         new StandIn(done).start(write, custody.owner(), others);
     }

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Tells which members may hold a write that a majority of the key's owners lacks. A sloppy quorum leaves such a write only while too many owners
@@ -59,6 +60,7 @@ final class Absences {
     private final long startNanos;
     private final Map<NodeId, Peer> peers = new HashMap<>();
     private Optional<Summary> summary = Optional.empty();
+    private long firstEpoch;
     private long awakeMillis;
     private long lookedMillis;
 
@@ -88,6 +90,7 @@ final class Absences {
 
     /** @param members including those that are joining */
     void onRing(Set<NodeId> members) {
+        firstEpoch = firstEpoch == 0 ? node.ring().epoch() : firstEpoch;
         peers.keySet().retainAll(members);
         for (NodeId member : members) {
             if (peers.putIfAbsent(member, new Peer()) == null) {
@@ -122,7 +125,12 @@ final class Absences {
             return List.of();
         }
         boolean walks = !isCalm || known.notable().size() > MOST_ASKED || peers.size() <= 2 * MOST_ASKED;
-        return choose(walks ? standInsOf(placement) : known.notable(), owners, since, known.returns());
+        Stream<RingMember> candidates = (walks ? standInsOf(placement) : known.notable())
+                .stream().filter(member -> !owners.isOwner(member.node()));
+        // A stand-in may have become an owner before it has delivered its hints.
+        Stream<RingMember> formerStandIns =
+                placement.replicas().readsSince() > firstEpoch ? owners.list().owners().stream() : Stream.empty();
+        return choose(Stream.concat(formerStandIns, candidates).iterator(), owners, since, known.returns());
     }
 
     /** While a key moves, its writes also use the stand-ins of the next ring, which include the joining nodes. */
@@ -136,13 +144,13 @@ final class Absences {
                         .toList();
     }
 
-    private List<RingMember> choose(List<RingMember> candidates, ReplicaSet owners, long since, long[] returns) {
+    private List<RingMember> choose(Iterator<RingMember> candidates, ReplicaSet owners, long since, long[] returns) {
         List<RingMember> asked = new ArrayList<>();
         boolean lacksOne = false;
-        for (Iterator<RingMember> all = candidates.iterator(); asked.size() < MOST_ASKED && all.hasNext(); ) {
-            RingMember member = all.next();
+        while (asked.size() < MOST_ASKED && candidates.hasNext()) {
+            RingMember member = candidates.next();
             Peer peer = peers.get(member.node());
-            if (peer == null || owners.isOwner(member.node())) {
+            if (peer == null) {
                 continue;
             }
             boolean owes = peer.owesFormerMember
@@ -157,7 +165,9 @@ final class Absences {
             }
         }
         if (lacksOne) {
-            owners.list().owners().stream().filter(owner -> isUp(owner.node())).forEach(asked::add);
+            owners.list().owners().stream()
+                    .filter(owner -> isUp(owner.node()) && !asked.contains(owner))
+                    .forEach(asked::add);
         }
         return asked;
     }

@@ -8,8 +8,11 @@ import io.annulus.api.ring.RingMember;
 import io.annulus.replication.context.Placement;
 import io.annulus.replication.quorum.Need;
 import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -43,8 +46,38 @@ final class WritePlan {
                             .ifPresent(targets::add);
                 }
             }
+            if (placement.isMoving()) {
+                placement.replicas().write().forEach(set -> borrowOwners(set, demand.acks(), targets));
+            }
         }
         return targets;
+    }
+
+    /** While a key moves, a set that is short of W takes owners of the other set as its stand-ins. */
+    private static void borrowOwners(ReplicaSet set, int acks, List<Target> targets) {
+        List<RingMember> counted = targets.stream()
+                .filter(target -> target.reachable() && countsIn(set, target))
+                .map(Target::member)
+                .toList();
+        Iterator<NodeId> absent =
+                uncovered(targets).stream().filter(set::isOwner).iterator();
+        List<RingMember> others = targets.stream()
+                .filter(target -> target.reachable()
+                        && !set.isOwner(target.member().node())
+                        && !counted.contains(target.member()))
+                .map(Target::member)
+                .distinct()
+                .limit(Math.max(0, Acks.required(set, acks) - counted.size()))
+                .toList();
+        for (int i = 0; i < others.size() && absent.hasNext(); i++) {
+            targets.add(new Target(others.get(i), Optional.of(new Custody(absent.next(), true)), true));
+        }
+    }
+
+    /** A node counts once in a set: as its owner, or else as a stand-in for one. */
+    private static boolean countsIn(ReplicaSet set, Target target) {
+        return set.isOwner(target.owner())
+                && (target.hintFor().isEmpty() || !set.isOwner(target.member().node()));
     }
 
     /** Whether W cannot be reached without stand-ins. */
@@ -86,8 +119,10 @@ final class WritePlan {
         List<Need> needs = new ArrayList<>(sets.size());
         for (ReplicaSet set : sets) {
             long members = 0;
+            Set<NodeId> counted = new HashSet<>();
             for (int i = 0; i < targets.size(); i++) {
-                members |= set.isOwner(targets.get(i).owner()) ? 1L << i : 0;
+                Target target = targets.get(i);
+                members |= countsIn(set, target) && counted.add(target.member().node()) ? 1L << i : 0;
             }
             needs.add(need(set, acks, synced, members));
         }
