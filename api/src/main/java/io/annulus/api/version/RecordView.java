@@ -2,6 +2,7 @@ package io.annulus.api.version;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 
 /**
  * A record, opened.
@@ -15,12 +16,22 @@ public record RecordView(RecordKind kind, List<Versioned> siblings, byte[] conte
 
     public RecordView {
         Objects.requireNonNull(kind, "kind");
-        siblings = List.copyOf(siblings);
+        siblings = siblings instanceof RankedSiblings ? siblings : List.copyOf(siblings);
         Objects.requireNonNull(context, "context");
     }
 
     /** The siblings that were not passed over. */
     public List<Versioned> current() {
-        return siblings.stream().filter(sibling -> !sibling.isPassedOver()).toList();
+        return siblings instanceof RankedSiblings ranked ? ranked.select(false) : siblings;
+    }
+
+    /** The siblings that have lost to a later overwrite which did not see them. */
+    public List<Versioned> passedOver() {
+        return siblings instanceof RankedSiblings ranked ? ranked.select(true) : List.of();
+    }
+
+    /** Returns a copy in which the siblings with these dots were passed over. */
+    public RecordView passingOver(Set<Dot> dots) {
+        return new RecordView(kind, new RankedSiblings(siblings, dots), context, timestamp);
     }
 }

@@ -79,7 +79,7 @@ final class CausalWrites {
                 ? List.of()
                 : record.siblings().stream()
                         .filter(record::isPassedOver)
-                        .map(cell -> cell.toVersioned(record.overwrite()))
+                        .map(Cell::toVersioned)
                         .toList();
     }
 

@@ -26,16 +26,7 @@ record Cell(Dot dot, long timestamp, long expiryMillis, byte[] source, int offse
     }
 
     Versioned toVersioned() {
-        return toVersioned(Rank.NONE);
-    }
-
-    Versioned toVersioned(Rank overwrite) {
-        return new Versioned(
-                dot,
-                timestamp,
-                expiryMillis,
-                Arrays.copyOfRange(source, offset, offset + length),
-                rank.isBelow(overwrite));
+        return new Versioned(dot, timestamp, expiryMillis, Arrays.copyOfRange(source, offset, offset + length));
     }
 
     boolean isExpired(long nowMillis) {

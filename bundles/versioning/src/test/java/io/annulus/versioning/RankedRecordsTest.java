@@ -49,8 +49,7 @@ class RankedRecordsTest {
     @Test
     void aValueThatWasPassedOverStaysSo() {
         forEachRecord(record -> {
-            List<Dot> passedOver = versioning.view(record).siblings().stream()
-                    .filter(Versioned::isPassedOver)
+            List<Dot> passedOver = versioning.view(record).passedOver().stream()
                     .map(Versioned::dot)
                     .toList();
             assertEquals(!passedOver.isEmpty(), versioning.hasPassedOver(record));

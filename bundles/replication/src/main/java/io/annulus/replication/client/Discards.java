@@ -61,7 +61,7 @@ public final class Discards {
     /** Reports the values of a key that were passed over and are now removed, unless they had expired. Event loop only. */
     public void tellRemoved(String keyspace, byte[] key, List<Versioned> values, long nowMillis) {
         for (Versioned value : values) {
-            if (value.isPassedOver() && (value.expiryMillis() == 0 || value.expiryMillis() > nowMillis)) {
+            if (value.expiryMillis() == 0 || value.expiryMillis() > nowMillis) {
                 tell(new DiscardedWrite(keyspace, key, Optional.of(value.value()), value.dot()));
             }
         }

@@ -232,7 +232,7 @@ public final class ClientReads {
             TimeWait.then(node, expires, leftMillis(), Completion.of(none -> {}, failure), () -> {
                 long nowMillis = node.time().millis();
                 receiver.accept(
-                        ReadResults.timed(ReadResults.of(view, receipt, nowMillis), view.siblings(), nowMillis),
+                        ReadResults.timed(ReadResults.of(view, receipt, nowMillis), view.current(), nowMillis),
                         outcome.record());
             });
         }

@@ -18,6 +18,7 @@ import io.annulus.api.admin.FeatureLevel;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.version.Dot;
 import io.annulus.api.version.Floor;
+import io.annulus.api.version.RecordView;
 import io.annulus.api.version.Stamp;
 import io.annulus.api.version.Versioned;
 import io.annulus.replication.client.Discards;
@@ -178,18 +179,19 @@ public final class ClientWrites {
         }
 
         private void keepExpiry(Optional<byte[]> outline) {
-            List<Versioned> versions =
-                    outline.map(record -> versioning.view(record).siblings()).orElse(List.of());
+            Optional<RecordView> view = outline.map(versioning::view);
+            List<Versioned> versions = view.map(RecordView::siblings).orElse(List.of());
+            List<Versioned> current = view.map(RecordView::current).orElse(List.of());
             boolean expires = versions.stream().anyMatch(version -> version.expiryMillis() != 0);
-            TimeWait.then(node, expires, leftMillis(), completion, () -> keepExpiry(outline, versions));
+            TimeWait.then(node, expires, leftMillis(), completion, () -> keepExpiry(outline, versions, current));
         }
 
-        private void keepExpiry(Optional<byte[]> outline, List<Versioned> versions) {
+        private void keepExpiry(Optional<byte[]> outline, List<Versioned> versions, List<Versioned> current) {
             long nowMillis = node.time().millis();
             expiryMillis = earlierAttempt(versions)
                     .map(Versioned::expiryMillis)
                     .orElseGet(() ->
-                            lifetime.expiryMillis(ReadResults.expiryMillis(versions, nowMillis), () -> nowMillis));
+                            lifetime.expiryMillis(ReadResults.expiryMillis(current, nowMillis), () -> nowMillis));
             if (readsOwnContext()) {
                 overwrite(outline);
             } else {

@@ -78,7 +78,7 @@ public record QuorumUpdates(
                     .ifPresent(record -> discards.tellRemoved(
                             keyspace.name(),
                             request.key(),
-                            versioning.view(record).siblings(),
+                            versioning.view(record).passedOver(),
                             node.time().millis()));
             completion.onResult(result);
         });

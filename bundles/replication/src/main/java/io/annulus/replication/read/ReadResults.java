@@ -17,7 +17,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 
 /** Converts a record into the result for a consumer, without its expired values. */
 public final class ReadResults {
@@ -28,18 +27,17 @@ public final class ReadResults {
     public static ReadResult of(RecordView view, Receipt receipt, long nowMillis) {
         Context context = Context.of(view.context());
         List<Sibling> current = siblings(view, nowMillis);
-        List<Sibling> passedOver =
-                current.size() == view.siblings().size() ? List.of() : live(view, nowMillis, Versioned::isPassedOver);
+        List<Sibling> passedOver = live(view.passedOver(), nowMillis);
         return current.isEmpty()
                 ? new ReadResult.Tombstone(context, receipt, passedOver)
                 : new ReadResult.Found(current, context, receipt, "", passedOver);
     }
 
-    /** Adds the expiry to a result, which was made of these versions at that time. */
+    /** Adds the expiry to a result, which was made of these current versions at that time. */
     public static TimedRead timed(ReadResult result, List<Versioned> versions, long nowMillis) {
         Map<Dot, Instant> expiries = new TreeMap<>();
         for (Versioned version : versions) {
-            if (version.expiryMillis() != 0 && !version.isPassedOver() && isLive(version, nowMillis)) {
+            if (version.expiryMillis() != 0 && isLive(version, nowMillis)) {
                 expiries.put(version.dot(), Instant.ofEpochMilli(version.expiryMillis()));
             }
         }
@@ -55,13 +53,10 @@ public final class ReadResults {
         return new TimedRead(result, Map.of(), Optional.empty());
     }
 
-    /** When the last current version expires, 0 for never; empty if none is live. */
+    /** When the last of some current versions expires, 0 for never; empty if none is live. */
     public static OptionalLong expiryMillis(List<Versioned> versions, long nowMillis) {
         long lastMillis = 0;
         for (Versioned version : versions) {
-            if (version.isPassedOver()) {
-                continue;
-            }
             if (version.expiryMillis() == 0) {
                 return OptionalLong.of(0);
             }
@@ -90,13 +85,16 @@ public final class ReadResults {
 
     /** The live values that were not passed over. */
     static List<Sibling> siblings(RecordView view, long nowMillis) {
-        return live(view, nowMillis, version -> !version.isPassedOver());
+        return live(view.current(), nowMillis);
     }
 
-    private static List<Sibling> live(RecordView view, long nowMillis, Predicate<Versioned> isWanted) {
-        List<Sibling> live = new ArrayList<>(view.siblings().size());
-        for (Versioned version : view.siblings()) {
-            if (isLive(version, nowMillis) && isWanted.test(version)) {
+    private static List<Sibling> live(List<Versioned> versions, long nowMillis) {
+        if (versions.isEmpty()) {
+            return List.of();
+        }
+        List<Sibling> live = new ArrayList<>(versions.size());
+        for (Versioned version : versions) {
+            if (isLive(version, nowMillis)) {
                 live.add(new Sibling(version.value(), version.dot(), HybridClock.millisOf(version.timestamp())));
             }
         }

@@ -137,7 +137,7 @@ public record Retirer(
             Runnable next) {
         long nowMillis = node.time().millis();
         toAllOwners.accept(versioning.withoutPassedOver(record, nowMillis << COUNTER_BITS), next);
-        discards.tellRemoved(keyspace.name(), key, versioning.view(record).siblings(), nowMillis);
+        discards.tellRemoved(keyspace.name(), key, versioning.view(record).passedOver(), nowMillis);
     }
 
     /** From feature level 3 a horizon replaces the wait for hints, so marks that may be older than a replaced version are made again. */

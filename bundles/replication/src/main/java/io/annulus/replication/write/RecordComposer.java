@@ -214,8 +214,8 @@ public final class RecordComposer {
     private List<Versioned> passedOverOnlyIn(byte[] before, byte[] after) {
         List<Dot> kept =
                 versioning.view(after).siblings().stream().map(Versioned::dot).toList();
-        return versioning.view(before).siblings().stream()
-                .filter(value -> value.isPassedOver() && !kept.contains(value.dot()))
+        return versioning.view(before).passedOver().stream()
+                .filter(value -> !kept.contains(value.dot()))
                 .toList();
     }
 
