@@ -98,6 +98,9 @@ public interface RecordFormat extends Versioning {
     /** Whether only a ring at feature level 5 can read a record. It accepts any bytes. Fast. */
     boolean isRanked(byte[] record);
 
+    /** Whether a write with a context would leave a {@linkplain #isRanked ranked} record. */
+    boolean isRankedContext(byte[] context);
+
     /** Whether a verified record has a value that was passed over. Fast for most records. */
     boolean hasPassedOver(byte[] record);
 

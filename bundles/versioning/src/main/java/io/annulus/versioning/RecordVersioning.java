@@ -131,6 +131,11 @@ public final class RecordVersioning implements RecordFormat {
     }
 
     @Override
+    public boolean isRankedContext(byte[] context) {
+        return !ContextCodec.decode(context).top().isNone();
+    }
+
+    @Override
     public boolean hasPassedOver(byte[] record) {
         return isRanked(record) && RecordCodec.decodeCausal(record).current() < RecordCodec.values(record);
     }
@@ -455,13 +460,16 @@ public final class RecordVersioning implements RecordFormat {
     }
 
     private static RecordView viewCausal(CausalRecord record) {
-        List<Versioned> siblings = record.siblings().stream()
-                .map(Cell::toVersioned)
-                .toList();
-        RecordView view = new RecordView(RecordKind.CAUSAL, siblings, ContextCodec.encode(Seen.of(record)), record.timestamp());
+        List<Versioned> siblings =
+                record.siblings().stream().map(Cell::toVersioned).toList();
+        RecordView view =
+                new RecordView(RecordKind.CAUSAL, siblings, ContextCodec.encode(Seen.of(record)), record.timestamp());
         return record.current() == siblings.size()
                 ? view
-                : view.passingOver(record.siblings().stream().filter(record::isPassedOver).map(Cell::dot).collect(Collectors.toSet()));
+                : view.passingOver(record.siblings().stream()
+                        .filter(record::isPassedOver)
+                        .map(Cell::dot)
+                        .collect(Collectors.toSet()));
     }
 
     private static RecordView viewRegister(Register register) {

@@ -145,6 +145,14 @@ public final class ClientWrites {
             if (keyspace.rules().isBounded()) {
                 node.ring().requireSecondLevel("A keyspace with maxVersionsBehind");
             }
+            if (node.ring().epoch() != 0
+                    && !node.ring().hasRanks()
+                    && versioning.isRankedContext(request.replacement().seen())) {
+                throw new UnavailableException(
+                        "The context is from a cluster at feature level 5, and this node's ring is below it. The write was not applied."
+                                + " Read the key again, or upgrade every node and run kv:upgrade --commit.",
+                        Receipt.none(0));
+            }
             TimeWait.then(node, lifetime.setsExpiry(), leftMillis(), completion, this::begin);
         }
 
@@ -190,8 +198,8 @@ public final class ClientWrites {
             long nowMillis = node.time().millis();
             expiryMillis = earlierAttempt(versions)
                     .map(Versioned::expiryMillis)
-                    .orElseGet(() ->
-                            lifetime.expiryMillis(ReadResults.expiryMillis(current, nowMillis), () -> nowMillis));
+                    .orElseGet(
+                            () -> lifetime.expiryMillis(ReadResults.expiryMillis(current, nowMillis), () -> nowMillis));
             if (readsOwnContext()) {
                 overwrite(outline);
             } else {

@@ -280,6 +280,11 @@ public abstract class ForwardingVersioning implements RecordFormat {
     }
 
     @Override
+    public boolean isRankedContext(byte[] context) {
+        return real.isRankedContext(context);
+    }
+
+    @Override
     public boolean hasPassedOver(byte[] record) {
         return real.hasPassedOver(record);
     }

@@ -175,6 +175,14 @@ class RegionLevelsTest {
         }
     }
 
+    @Test
+    void aContextOfTheHigherLevelIsRefusedInTheLowerRegion() {
+        WriteOptions options = WriteOptions.replacing(east.put("cart", "milk").context());
+
+        assertHas(rings.refusal(west.keyspace(1).put(bytes("cart"), bytes("tea"), options)), "feature level 5");
+        assertEquals(Set.of(), west.get("cart"));
+    }
+
     private void assertHeldBack() {
         LinkStatus status = east.status(west);
         assertHas(status.problem(), ADVICE);
