@@ -9,7 +9,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.api.Annulus;
 import io.annulus.api.Keyspace;
-import io.annulus.api.OutcomeUnknownException;
 import io.annulus.api.OverloadedException;
 import io.annulus.api.ReadOptions;
 import io.annulus.api.ReadResult;
@@ -103,7 +102,7 @@ class BlockedCallbacksTest {
             ExecutionException givenUp = assertThrows(
                     ExecutionException.class,
                     () -> updates.get(0).toCompletableFuture().get(10, TimeUnit.SECONDS));
-            assertInstanceOf(OutcomeUnknownException.class, givenUp.getCause());
+            assertInstanceOf(OverloadedException.class, givenUp.getCause());
             assertInstanceOf(OverloadedException.class, LoneNode.failureOf(space.get(KEY)));
             Problem problem = annulus.diagnose().get(0);
             assertEquals(Problem.CALLBACKS, problem.kind());

@@ -98,8 +98,10 @@ class BadInputTest {
             assertNames(
                     "R = 4", assertThrows(IllegalArgumentException.class, () -> keyspace.get(KEY, ReadOptions.of(4))));
             assertNames(
-                    "context",
-                    assertThrows(IllegalArgumentException.class, () -> keyspace.delete(KEY, WriteOptions.defaults())));
+                    "TTL",
+                    assertThrows(
+                            IllegalArgumentException.class,
+                            () -> keyspace.delete(KEY, WriteOptions.defaults().withTtlMillis(1))));
             assertNames("1048577", failure(LimitExceededException.class, keyspace.put(KEY, new byte[1048577])));
             assertNames("W = 2", failure(UnavailableException.class, keyspace.put(KEY, KEY, WriteOptions.acks(2))));
             assertThrows(IllegalArgumentException.class, () -> node.keyspace("nowhere"));
