@@ -50,6 +50,9 @@ import java.util.function.Consumer;
  */
 public final class ClientWrites {
 
+    private static final int MOST_LEVEL_MILLIS = 1_000;
+    private static final int LOOK_MILLIS = 20;
+
     private final NodeContext node;
     private final RecordFormat versioning;
     private final Reads reads;
@@ -145,15 +148,23 @@ public final class ClientWrites {
             if (keyspace.rules().isBounded()) {
                 node.ring().requireSecondLevel("A keyspace with maxVersionsBehind");
             }
-            if (node.ring().epoch() != 0
-                    && !node.ring().hasRanks()
-                    && versioning.isRankedContext(request.replacement().seen())) {
-                throw new UnavailableException(
+            beginAtLevel(Math.min(MOST_LEVEL_MILLIS, leftMillis() / 2));
+        }
+
+        /** A ranked context is from another cluster, or else this node will hear of the raise of the feature level in a moment. */
+        private void beginAtLevel(long patienceMillis) {
+            if (node.ring().epoch() == 0
+                    || node.ring().hasRanks()
+                    || !versioning.isRankedContext(request.replacement().seen())) {
+                TimeWait.then(node, lifetime.setsExpiry(), leftMillis(), completion, this::begin);
+            } else if (patienceMillis < LOOK_MILLIS || node.isClosed()) {
+                completion.onFailure(new UnavailableException(
                         "The context is from a cluster at feature level 5, and this node's ring is below it. The write was not applied."
                                 + " Read the key again, or upgrade every node and run kv:upgrade --commit.",
-                        Receipt.none(0));
+                        Receipt.none(0)));
+            } else {
+                node.delay(LOOK_MILLIS, () -> beginAtLevel(patienceMillis - LOOK_MILLIS), () -> beginAtLevel(0));
             }
-            TimeWait.then(node, lifetime.setsExpiry(), leftMillis(), completion, this::begin);
         }
 
         private void begin() {
@@ -260,9 +271,7 @@ public final class ClientWrites {
         }
 
         private void followSession() {
-            if (awaitsRestore.getAsBoolean()) {
-                completion.onFailure(Failures.restoring(keyspace.name()));
-            } else if (session.isPresent() && session.get().mayBeUnlisted() && !followsByItself()) {
+            if (session.isPresent() && session.get().mayBeUnlisted() && !followsByItself()) {
                 readAtomically(
                         outcome -> {
                             floor = outcome.record().map(versioning::floor).orElse(Floor.NONE);
@@ -335,7 +344,8 @@ public final class ClientWrites {
         }
 
         private void write() {
-            writes.put(keyspace, request.command(keyspace, level, leftMillis(), expiryMillis, floor), this);
+            writes.put(
+                    keyspace, request.command(keyspace, level, leftMillis(), expiryMillis, floor), awaitsRestore, this);
         }
 
         /** Completes once a majority of the owners holds a record that covers the floor. */

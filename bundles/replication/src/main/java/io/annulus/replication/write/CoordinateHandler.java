@@ -99,6 +99,7 @@ final class CoordinateHandler {
                             + " has reached its limit of operations in flight. The write was not applied; retry later.");
         } else {
             coordinate(
+                    from,
                     keyspace.get(),
                     request,
                     (int) leftMillis,
@@ -108,6 +109,7 @@ final class CoordinateHandler {
     }
 
     private void coordinate(
+            Sender from,
             KeyspaceState keyspace,
             CoordinateRequest request,
             int leftMillis,
@@ -120,9 +122,7 @@ final class CoordinateHandler {
             Optional<Placement> placement = node.ring().placeAgain(keyspace, token);
             if (placement.isEmpty()
                     || !placement.get().isReader(node.self())
-                    || (context.replacement().intent().isUpdate()
-                            ? request.ringEpoch() != placement.get().epoch()
-                            : local.isFenced())
+                    || !takes(context.replacement().intent(), from, keyspace, request, token)
                     || !node.clock().isTrusted() && keyspace.needsTrustedClock()) {
                 notOwner.run();
                 return;
@@ -148,6 +148,18 @@ final class CoordinateHandler {
             completion.onFailure(new LimitExceededException(
                     e.getMessage(), Acks.nobodyAsked(request.demand().acks())));
         }
+    }
+
+    /** Nodes with different rings may choose different owners for an update. An overwrite reads, so its sender must not have missed a restore. */
+    private boolean takes(
+            WriteIntent intent, Sender from, KeyspaceState keyspace, CoordinateRequest request, Token token) {
+        if (intent.isUpdate()) {
+            return request.ringEpoch() == node.ring().epoch();
+        }
+        return !local.isFenced()
+                && (intent != WriteIntent.PLAIN
+                        || !node.ring().isRestoring(keyspace.name())
+                        || node.ring().answers(from.endpoint(), keyspace, token, request.ringEpoch()));
     }
 
     private static long bytesOf(CoordinateRequest request) {

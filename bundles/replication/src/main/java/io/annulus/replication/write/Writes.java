@@ -9,6 +9,7 @@ import io.annulus.api.message.CoordinateRequest;
 import io.annulus.api.message.Verb;
 import io.annulus.api.message.WriteReply;
 import io.annulus.api.runtime.Completion;
+import io.annulus.replication.context.Failures;
 import io.annulus.replication.context.KeyspaceState;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Placement;
@@ -21,6 +22,7 @@ import io.annulus.replication.replica.LocalReplica;
 import io.annulus.spi.time.ClockTrust;
 import io.annulus.spi.write.WriteReplies;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -79,9 +81,20 @@ public final class Writes {
         });
     }
 
-    /** Starts a client's put or delete. The completion fails with an {@link AnnulusException}. */
-    public void put(KeyspaceState keyspace, PutCommand command, Completion<PutOutcome> completion) {
+    /**
+     * Starts a client's put or delete. The completion fails with an {@link AnnulusException}.
+     *
+     * @param awaitsRestore whether it depends on a value that a restore may still bring; asked again after each change of its coordinator
+     */
+    public void put(
+            KeyspaceState keyspace,
+            PutCommand command,
+            BooleanSupplier awaitsRestore,
+            Completion<PutOutcome> completion) {
         try {
+            if (awaitsRestore.getAsBoolean()) {
+                throw Failures.restoring(keyspace.name());
+            }
             if (command.timeoutMillis() <= 0) {
                 throw new UnavailableException(
                         "The ring is changing or the key's owners are starting, and no coordinator was found before the timeout."
@@ -90,7 +103,7 @@ public final class Writes {
             }
             Placement placement = node.ring().place(keyspace, command.token());
             placement.check("W", command.acks());
-            Put put = new Put(keyspace, command, left -> put(keyspace, left, completion), completion);
+            Put put = new Put(keyspace, command, left -> put(keyspace, left, awaitsRestore, completion), completion);
             if (command.intent().isUpdate()) {
                 update(put, placement);
                 return;

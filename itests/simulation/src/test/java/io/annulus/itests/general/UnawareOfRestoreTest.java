@@ -4,6 +4,7 @@ import static io.annulus.itests.general.BackupRing.bytes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
+import io.annulus.api.Context;
 import io.annulus.api.Keyspace;
 import io.annulus.api.ReadOptions;
 import io.annulus.api.UnavailableException;
@@ -75,7 +76,7 @@ class UnawareOfRestoreTest {
     @Test
     void aBlindPutHidesNoRestoredValue() {
         Keyspace unaware = missRestore("causal");
-        ring.await(unaware.put(KEY, bytes("sibling")));
+        ring.await(unaware.put(KEY, bytes("sibling"), WriteOptions.replacing(Context.NONE)));
         backups.restore(1, backup);
 
         assertEquals(1, backups.filled("data", 1));
