@@ -50,7 +50,7 @@ class AccessorsTest {
     void overwritingSurvivesTheTextOfItsContext() {
         assertTrue(WriteOptions.replacing(Context.parse(Context.CURRENT.toString()))
                 .isOverwriting());
-        assertFalse(WriteOptions.defaults().isOverwriting());
+        assertFalse(WriteOptions.replacing(Context.NONE).isOverwriting());
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.annulus.replication.keys;
 
 import io.annulus.api.KeyspaceMode;
 import io.annulus.api.Operation;
+import io.annulus.api.OutcomeUnknownException;
 import io.annulus.api.ReadOptions;
 import io.annulus.api.ReadResult;
 import io.annulus.api.WriteResult;
@@ -72,16 +73,24 @@ public record QuorumUpdates(
             Completion<WriteResult> completion) {
         NodeContext node = steps.node();
         PutRequest put = putOf(keyspace, request, basis, next);
-        Completion<WriteResult> written = Completions.then(completion, result -> {
-            basis.record()
-                    .filter(versioning::hasPassedOver)
-                    .ifPresent(record -> discards.tellRemoved(
-                            keyspace.name(),
-                            request.key(),
-                            versioning.view(record).passedOver(),
-                            node.time().millis()));
-            completion.onResult(result);
-        });
+        Runnable report = () -> basis.record()
+                .filter(versioning::hasPassedOver)
+                .ifPresent(record -> discards.tellRemoved(
+                        keyspace.name(),
+                        request.key(),
+                        versioning.view(record).passedOver(),
+                        node.time().millis()));
+        Completion<WriteResult> written = Completion.of(
+                result -> {
+                    report.run();
+                    completion.onResult(result);
+                },
+                cause -> {
+                    if (cause instanceof OutcomeUnknownException) {
+                        report.run();
+                    }
+                    completion.onFailure(cause);
+                });
         Operation kind = next.value().isPresent() ? Operation.PUT : Operation.DELETE;
         steps.run(
                 request.caller(),

@@ -133,13 +133,13 @@ final class Absences {
         return choose(Stream.concat(formerStandIns, candidates).iterator(), owners, since, known.returns());
     }
 
-    /** While a key moves, its writes also use the stand-ins of the next ring, which include the joining nodes. */
+    /** While a key moves, its writes also use the owners and stand-ins of the next ring, which include the joining nodes. */
     private static List<RingMember> standInsOf(Placement placement) {
         List<RingMember> present = placement.replicas().read().list().standIns();
         return placement.replicas().write().size() == 1
                 ? present
                 : placement.replicas().write().stream()
-                        .flatMap(set -> set.list().standIns().stream())
+                        .flatMap(set -> Stream.concat(set.list().owners().stream(), set.list().standIns().stream()))
                         .distinct()
                         .toList();
     }

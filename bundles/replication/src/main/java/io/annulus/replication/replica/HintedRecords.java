@@ -79,7 +79,6 @@ public record HintedRecords(NodeContext node, LocalReplica local, HintStore hint
     private boolean mayShow(byte[] hint) {
         return local.isSound(hint)
                 && !local.hasSuspects(hint)
-                && !local.isOutdated()
                 && !local.directory().hasMissedRestore();
     }
 }

@@ -28,8 +28,11 @@ import java.util.stream.Stream;
  */
 final class Predecessors {
 
-    /** After this time an overwrite turns to a whole read, which hedges, and an update repeats its question. */
+    /** After this time, plus a multiple of the owner's usual latency, an overwrite turns to a whole read, which hedges, and an update asks again. */
     private static final int PATIENCE_MILLIS = 25;
+
+    /** Under overload every reply is slow, and whole reads would add to it. */
+    private static final int LATENCY_FACTOR = 4;
 
     /** The part of a write's time that it spends at most on finding its predecessors. */
     private static final int TIME_PARTS = 3;
@@ -135,10 +138,15 @@ final class Predecessors {
                 return;
             }
             awaited = owners.size();
-            node.begin(this, Math.min(PATIENCE_MILLIS, command.timeoutMillis() / TIME_PARTS), () -> {
-                end();
-                late.run();
-            });
+            long usualMillis =
+                    reads.times().expectedNanos(owners.get(owners.size() - 1).node(), node.now()) / 1_000_000;
+            node.begin(
+                    this,
+                    Math.min(PATIENCE_MILLIS + LATENCY_FACTOR * usualMillis, command.timeoutMillis() / TIME_PARTS),
+                    () -> {
+                        end();
+                        late.run();
+                    });
             for (int i = 0; i < owners.size() && isUnderway(); i++) {
                 questions.add(exchange.ask(owners.get(i), put, placement.epoch(), this::onReply));
             }

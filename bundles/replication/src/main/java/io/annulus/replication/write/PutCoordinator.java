@@ -257,6 +257,9 @@ final class PutCoordinator extends Underway implements KeyChains.Composer, Compl
     @Override
     public void onFailure(Throwable cause) {
         endUpdate();
+        if (cause instanceof OutcomeUnknownException) {
+            composer.reportRemoved(put, composed);
+        }
         if (cause instanceof OutcomeUnknownException unknown && write.canBeSettled()) {
             // An id keeps the epoch in which it was issued, even when it is retried under a later ring.
             long issuedIn = command.writeId().map(WriteId::ringEpoch).orElse(placement.epoch());

@@ -223,7 +223,7 @@ public final class RecordComposer {
         return new Overwritten(record, stamp, false, List.of());
     }
 
-    /** Reports the values that were passed over, and that an acknowledged write has removed. */
+    /** Reports the values that were passed over, and that a write has or may have removed. */
     void reportRemoved(Put put, Composed composed) {
         discards.tellRemoved(
                 put.keyspace().name(),

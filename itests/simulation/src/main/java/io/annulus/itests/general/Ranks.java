@@ -95,7 +95,7 @@ record Ranks(Stage stage) {
                 old.endNanos + clockErrorNanos(old, overwrite) >= overwrite.rankNanos - Ledger.CLOCK_NANOS);
     }
 
-    /** An update does not show its function what was passed over, and reports the removal only once it has succeeded. */
+    /** An update does not show its function what was passed over, and its node reports the removal only when it ends, so not if that node fails. */
     private boolean mayGoUnreported(Write write) {
         return !areHeard()
                 || stage.ledger
