@@ -14,6 +14,7 @@ import io.annulus.api.admin.KeyspaceRange;
 import io.annulus.api.backup.BackupFolder;
 import io.annulus.api.backup.BackupGap;
 import io.annulus.api.message.Verb;
+import io.annulus.api.repair.Repairs;
 import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.RingState;
 import io.annulus.api.ring.Token;
@@ -219,6 +220,9 @@ class IncompleteBackupsTest {
         }
 
         ring.deliverAll();
+        ring.until(() -> ring.standing(3) == RingState.Standing.OWNER);
+        // At W = 1, the lost disk may have held the only copy of a write.
+        ring.repairs(1, Repairs::acceptLoss);
         backups.until(() -> backups.problem(1).isEmpty());
         assertEquals(KEYS + 1, backups.create(1).backup().orElseThrow().totalKeys());
     }
