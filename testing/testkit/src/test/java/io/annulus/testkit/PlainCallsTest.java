@@ -11,6 +11,7 @@ import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.Merge;
 import io.annulus.api.ReadResult;
 import io.annulus.api.WriteOptions;
+import io.annulus.api.WriteResult;
 import io.annulus.api.bulk.KeyResult;
 import io.annulus.api.map.Codecs;
 import io.annulus.api.map.Siblings;
@@ -65,6 +66,40 @@ class PlainCallsTest {
         await(node(2).putAll(List.of(Map.entry(KEY, bytes("batch"))), WriteOptions.defaults()))
                 .forEach(KeyResult::orElseThrow);
         assertEquals(List.of("batch"), texts(await(node(0).get(KEY))));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"default", "latest", "agreed"})
+    void aBatchKeepsItsPlaceAmongTheWritesOfItsKeys(String name) {
+        Keyspace keyspace = cluster.keyspace(name);
+        List<byte[]> keys =
+                IntStream.range(0, 600).mapToObj(i -> bytes("k" + i)).toList();
+        List<byte[]> lastThree = keys.subList(597, 600);
+        WriteOptions plain = WriteOptions.defaults();
+
+        CompletionStage<List<KeyResult<WriteResult>>> large = keyspace.putAll(
+                keys.stream().map(key -> Map.entry(key, bytes("large"))).toList(), plain);
+        List<CompletionStage<?>> later = List.of(
+                keyspace.put(keys.get(595), bytes("put")),
+                keyspace.update(
+                        keys.get(596), values -> Optional.of(bytes("after " + new String(values.get(0), UTF_8)))),
+                keyspace.deleteAll(lastThree, plain),
+                keyspace.put(keys.get(598), bytes("again")),
+                keyspace.putAll(List.of(Map.entry(keys.get(599), bytes("small"))), plain));
+        await(large).forEach(KeyResult::orElseThrow);
+        later.forEach(PlainCallsTest::await);
+
+        assertEquals(
+                List.of(
+                        List.of("large"),
+                        List.of("put"),
+                        List.of("after large"),
+                        List.of(),
+                        List.of("again"),
+                        List.of("small")),
+                keys.subList(594, 600).stream()
+                        .map(key -> texts(await(keyspace.get(key))))
+                        .toList());
     }
 
     @Test

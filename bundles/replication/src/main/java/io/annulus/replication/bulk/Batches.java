@@ -1,6 +1,8 @@
 package io.annulus.replication.bulk;
 
+import io.annulus.api.WriteResult;
 import io.annulus.api.bulk.KeyResult;
+import io.annulus.replication.client.BatchedWrites;
 import io.annulus.replication.client.StoreStage;
 import io.annulus.replication.operation.ArgumentChecks;
 import io.annulus.replication.operation.Caller;
@@ -29,7 +31,35 @@ public final class Batches {
             long mostReadBytes,
             IntFunction<CompletionStage<T>> operation) {
         checkKeys(keys);
-        return new PacedBatch<>(caller, keys, timeoutMillis, mostReadBytes, operation).start();
+        return new PacedBatch<>(caller, keys, timeoutMillis, mostReadBytes, operation::apply).start();
+    }
+
+    /** Runs a write for each key, in the order of the consumer's other writes of that key. */
+    public static StoreStage<List<KeyResult<WriteResult>>> writeEach(
+            Caller caller, List<byte[]> keys, int timeoutMillis, IntFunction<CompletionStage<WriteResult>> write) {
+        checkKeys(keys);
+        List<BatchedWrites.Place> places = caller.access().batchedWrites().enter(keys, index -> {
+            caller.countWrite(keys.get(index));
+            return write.apply(index);
+        });
+        return new PacedBatch<>(caller, keys, timeoutMillis, KeyResult.MOST_READ_BYTES, new InPlaces(places)).start();
+    }
+
+    private record InPlaces(List<BatchedWrites.Place> places) implements PacedBatch.Operations<WriteResult> {
+        @Override
+        public CompletionStage<WriteResult> start(int index) {
+            return places.get(index).start();
+        }
+
+        @Override
+        public boolean mayRepeat(int index) {
+            return !places.get(index).isOvertaken();
+        }
+
+        @Override
+        public boolean leave(int index) {
+            return places.get(index).leave();
+        }
     }
 
     /** The stage of several steps, which ends even if their callbacks cannot run. */

@@ -24,7 +24,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
-import java.util.function.IntFunction;
 
 /**
  * Runs one operation for each of many keys. It keeps a window in flight that grows with each success, and shrinks to what the node admits. Any
@@ -37,9 +36,24 @@ final class PacedBatch<T> {
     private static final int MOST_WINDOW = 256;
     private static final long MOST_PAUSE_MILLIS = 100;
 
+    /** The operations of the keys, by their index. */
+    interface Operations<T> {
+        CompletionStage<T> start(int index);
+
+        default boolean mayRepeat(int index) {
+            return true;
+        }
+
+        /** Prevents further attempts, and returns false if one has started whose result counts. */
+        default boolean leave(int index) {
+            return true;
+        }
+    }
+
     private final NodeContext node;
+
     private final List<byte[]> keys;
-    private final IntFunction<CompletionStage<T>> operation;
+    private final Operations<T> operations;
     private final long patienceNanos;
     private final long mostReadBytes;
     private final StoreStage<List<KeyResult<T>>> stage;
@@ -56,17 +70,11 @@ final class PacedBatch<T> {
     private boolean isPaused;
     private Optional<AnnulusException> lastFailure = Optional.empty();
 
-    /** @param operation starts the operation of the key with this index */
-    PacedBatch(
-            Caller caller,
-            List<byte[]> keys,
-            int timeoutMillis,
-            long mostReadBytes,
-            IntFunction<CompletionStage<T>> operation) {
+    PacedBatch(Caller caller, List<byte[]> keys, int timeoutMillis, long mostReadBytes, Operations<T> operations) {
         this.mostReadBytes = mostReadBytes;
         this.node = caller.node();
         this.keys = keys;
-        this.operation = operation;
+        this.operations = operations;
         this.patienceNanos = TimeUnit.MILLISECONDS.toNanos(caller.orDefault(timeoutMillis));
         this.stage = caller.newStage();
         this.results = new ArrayList<>(Collections.nCopies(keys.size(), null));
@@ -109,7 +117,7 @@ final class PacedBatch<T> {
 
     private void begin(int index) {
         try {
-            operation.apply(index).whenComplete((result, failure) -> {
+            operations.start(index).whenComplete((result, failure) -> {
                 ended(index, result, failure instanceof CompletionException ? failure.getCause() : failure);
                 pump();
             });
@@ -128,7 +136,7 @@ final class PacedBatch<T> {
         while (!isPaused && inFlight < window && (next < keys.size() || !refused.isEmpty())) {
             int index = refused.isEmpty() ? next++ : refused.remove();
             Optional<AnnulusException> refusal = refusal();
-            if (refusal.isEmpty()) {
+            if (refusal.isEmpty() || !operations.leave(index)) {
                 inFlight++;
                 return index;
             }
@@ -161,14 +169,20 @@ final class PacedBatch<T> {
             if (result instanceof ReadResult.Found found) {
                 found.siblings().forEach(sibling -> readBytes += sibling.value().length);
             }
+            operations.leave(index);
             record(index, Optional.of(result), Optional.empty());
+
             return;
         }
         lastFailure = Optional.of(Failures.notApplied(failure, Receipt.none(0)));
-        if (failure instanceof OverloadedException overload && (inFlight > 0 || pause(overload.retryAfterMillis()))) {
+        if (failure instanceof OverloadedException overload
+                && (operations.mayRepeat(index) && (inFlight > 0 || pause(overload.retryAfterMillis()))
+                        || !operations.leave(index))) {
             window = Math.max(1, inFlight / 2);
             refused.add(index);
         } else {
+            operations.leave(index);
+
             record(index, Optional.empty(), lastFailure);
         }
     }

@@ -42,6 +42,8 @@ public final class Access {
     private final boolean isOfRestore;
     private final OperationTimes times = new OperationTimes();
     private final Window window;
+    private final BatchedWrites batchedWrites = new BatchedWrites();
+
     private final LargeReads reads;
     private final long sinceMillis;
 
@@ -238,6 +240,10 @@ public final class Access {
     /** Limits its writes that run at a time. */
     public Window window() {
         return window;
+    }
+
+    public BatchedWrites batchedWrites() {
+        return batchedWrites;
     }
 
     /** How its operations went. */

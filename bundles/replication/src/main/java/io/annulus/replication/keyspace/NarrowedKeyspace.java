@@ -30,13 +30,13 @@ record NarrowedKeyspace(CheckedKeys store, int owners) implements FirstOwners {
 
     @Override
     public CompletionStage<WriteResult> put(byte[] key, byte[] value, WriteOptions options) {
-        store.caller().countWrite(key);
+        store.caller().beforeWrite(key);
         return store.put(key, value, checked(options), owners);
     }
 
     @Override
     public CompletionStage<WriteResult> delete(byte[] key, WriteOptions options) {
-        store.caller().countWrite(key);
+        store.caller().beforeWrite(key);
         return store.delete(key, checked(options), owners);
     }
 

@@ -175,13 +175,13 @@ public final class StoreKeyspace implements Keyspace, MapObserver.Source {
 
     @Override
     public CompletionStage<WriteResult> put(byte[] key, byte[] value, WriteOptions options) {
-        caller.countWrite(key);
+        caller.beforeWrite(key);
         return keys.put(key, value, options, 0);
     }
 
     @Override
     public CompletionStage<WriteResult> delete(byte[] key, WriteOptions options) {
-        caller.countWrite(key);
+        caller.beforeWrite(key);
         return keys.delete(key, options, 0);
     }
 
@@ -190,7 +190,7 @@ public final class StoreKeyspace implements Keyspace, MapObserver.Source {
         Objects.requireNonNull(merge, "merge");
         checks.checkUpdate(key, write);
         caller.checkTtl(write);
-        caller.countWrite(key);
+        caller.beforeWrite(key);
         return keys.protocol()
                 .update(caller.updating(write), key.clone(), merge, Objects.requireNonNull(read, "read"), write);
     }
@@ -198,7 +198,7 @@ public final class StoreKeyspace implements Keyspace, MapObserver.Source {
     @Override
     public CompletionStage<ConditionalResult> compareAndSet(
             byte[] key, Expected expected, Optional<byte[]> value, WriteOptions options) {
-        caller.countWrite(key);
+        caller.beforeWrite(key);
         return keys.compareAndSet(key, expected, value, options);
     }
 
@@ -224,7 +224,7 @@ public final class StoreKeyspace implements Keyspace, MapObserver.Source {
         });
         checks.checkLevels(Objects.requireNonNull(read, "read"), own);
         ArgumentChecks.checkFresh(read);
-        caller.countWrite(key);
+        caller.beforeWrite(key);
         return caller.run(
                 Operation.PUT, own.length, write.timeoutMillis(), typed.change(own, type, change, read, write));
     }
@@ -264,8 +264,8 @@ public final class StoreKeyspace implements Keyspace, MapObserver.Source {
                 .map(entry -> Objects.requireNonNull(entry.getValue(), "value"))
                 .toList();
         own.stream().limit(1).forEach(key -> checks.checkWrite(key, options));
-        return Batches.each(
-                caller, own, options.timeoutMillis(), index -> put(own.get(index), values.get(index), options));
+        return Batches.writeEach(
+                caller, own, options.timeoutMillis(), index -> keys.put(own.get(index), values.get(index), options, 0));
     }
 
     @Override
@@ -273,7 +273,8 @@ public final class StoreKeyspace implements Keyspace, MapObserver.Source {
         ArgumentChecks.checkBatch(options);
         List<byte[]> own = List.copyOf(batch);
         own.stream().limit(1).forEach(key -> checks.checkDelete(key, options));
-        return Batches.each(caller, own, options.timeoutMillis(), index -> delete(own.get(index), options));
+        return Batches.writeEach(
+                caller, own, options.timeoutMillis(), index -> keys.delete(own.get(index), options, 0));
     }
 
     @Override

@@ -149,6 +149,12 @@ public record Caller(
         operations.samples().count(settings().name(), key, 1, 0);
     }
 
+    /** Counts a single write, and puts it behind the batches that were called before. */
+    public void beforeWrite(byte[] key) {
+        access.batchedWrites().startAll(key);
+        countWrite(key);
+    }
+
     /** Counts a consumer's write toward the hot keys. */
     public void countWrite(byte[] key) {
         operations.samples().count(settings().name(), key, 0, 1);

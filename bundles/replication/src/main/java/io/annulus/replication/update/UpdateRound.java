@@ -188,7 +188,8 @@ final class UpdateRound extends Underway {
                 update.refuse(new OverloadedException(
                         "Other writes of the key came first for " + request.timeoutMillis()
                                 + " ms. The update was not applied."
-                                + " Retry, shorten its function, or increase the timeout.",
+                                + " Retry, shorten its function, or increase the timeout."
+                                + " The function must not write the key itself.",
                         Receipt.none(0)));
             }
         }
