@@ -48,7 +48,7 @@ final class FunctionChain implements Runnable {
     @Override
     public void run() {
         long startNanos = caller.node().now();
-        List<byte[]> values = currentValues();
+        List<byte[]> values = valuesOrFail();
         boolean wasAbsent = values.isEmpty();
         int predecessors = 0;
         for (Optional<PendingUpdate> next = begin();
@@ -92,6 +92,16 @@ final class FunctionChain implements Runnable {
         applied.clear();
         unapplied.clear();
         return removed;
+    }
+
+    /** An error of the keyspace's merge function fails all updates, so that the round ends. */
+    private List<byte[]> valuesOrFail() {
+        try {
+            return currentValues();
+        } catch (Throwable e) {
+            cut().forEach(update -> failed(update, e));
+            return List.of();
+        }
     }
 
     private List<byte[]> currentValues() {
