@@ -19,7 +19,7 @@ record EntryFailure(Key key, EntryCall failed, AnnulusException failure) {
     void judge() {
         Stage stage = failed.call.stage();
         failed.side
-                .filter(side -> side.isWhole || failed.isPlainWrite() && hasEnoughMembers(side))
+                .filter(side -> side.isWhole && hasEnoughNodes(side) || failed.isPlainWrite() && hasEnoughMembers(side))
                 .filter(side -> side.nodes.stream().noneMatch(this::reportsCause))
                 .ifPresent(side -> stage.violation(
                         "writable",
@@ -37,6 +37,15 @@ record EntryFailure(Key key, EntryCall failed, AnnulusException failure) {
                         .anyMatch(problem -> problem.stopsService()
                                 || FAULTS.contains(problem.kind())
                                 || problem.kind().equals("doubt") && !failed.isPlainWrite());
+    }
+
+    /** While a ring of one grows to two, W counts the joiner before it is a member. */
+    private boolean hasEnoughNodes(Side side) {
+        return Region.ringOf(failed.call.node())
+                .replicas(Token.of(key.bytes()), failed.call.keyspace().settings())
+                .write()
+                .stream()
+                .allMatch(set -> side.nodes.size() >= set.writes());
     }
 
     private boolean hasEnoughMembers(Side side) {
