@@ -39,13 +39,16 @@ record EntryFailure(Key key, EntryCall failed, AnnulusException failure) {
                                 || problem.kind().equals("doubt") && !failed.isPlainWrite());
     }
 
-    /** While a ring of one grows to two, W counts the joiner before it is a member. */
+    /** A joiner counts toward W, and later is read from, before it is a member. While it is down, a key with one or two copies lacks a quorum. */
     private boolean hasEnoughNodes(Side side) {
-        return Region.ringOf(failed.call.node())
-                .replicas(Token.of(key.bytes()), failed.call.keyspace().settings())
-                .write()
-                .stream()
-                .allMatch(set -> side.nodes.size() >= set.writes());
+        Set<NodeId> connected = side.nodes.stream().map(Region::idOf).collect(Collectors.toSet());
+        var replicas = Region.ringOf(failed.call.node())
+                .replicas(Token.of(key.bytes()), failed.call.keyspace().settings());
+        long readable = replicas.read().list().owners().stream()
+                .filter(owner -> connected.contains(owner.node()))
+                .count();
+        return readable >= replicas.read().majority()
+                && replicas.write().stream().allMatch(set -> connected.size() >= set.writes());
     }
 
     private boolean hasEnoughMembers(Side side) {
