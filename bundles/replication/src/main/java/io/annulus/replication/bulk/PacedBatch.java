@@ -19,7 +19,6 @@ import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -118,7 +117,7 @@ final class PacedBatch<T> {
     private void begin(int index) {
         try {
             operations.start(index).whenComplete((result, failure) -> {
-                ended(index, result, failure instanceof CompletionException ? failure.getCause() : failure);
+                ended(index, result, StoreStage.causeOf(failure));
                 pump();
             });
         } catch (RuntimeException e) {

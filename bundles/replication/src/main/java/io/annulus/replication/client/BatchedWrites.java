@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntFunction;
@@ -98,8 +97,7 @@ public final class BatchedWrites {
         private boolean isIdle() {
             return attempt.map(last -> last.isCompletedExceptionally()
                             && last.handle((result, failure) ->
-                                            (failure instanceof CompletionException ? failure.getCause() : failure)
-                                                    instanceof OverloadedException)
+                                            StoreStage.causeOf(failure) instanceof OverloadedException)
                                     .getNow(false))
                     .orElse(true);
         }

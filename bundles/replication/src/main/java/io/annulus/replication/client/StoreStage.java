@@ -99,10 +99,15 @@ public final class StoreStage<T> extends CompletableFuture<T> {
             if (failure == null) {
                 complete(result);
             } else {
-                completeExceptionally(failure instanceof CompletionException ? failure.getCause() : failure);
+                completeExceptionally(causeOf(failure));
             }
         });
         return this;
+    }
+
+    /** What a dependent stage has wrapped, or else the argument, which may be null. */
+    public static Throwable causeOf(Throwable failure) {
+        return failure instanceof CompletionException ? failure.getCause() : failure;
     }
 
     /** For a stage that only callbacks complete: what a waiting thread runs, again and again, while these are starved. */
