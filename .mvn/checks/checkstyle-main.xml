@@ -8,4 +8,9 @@
 
   <!-- Every package says what it is for. -->
   <module name="JavadocPackage" />
+
+  <module name="RegexpSingleline">
+    <property name="format" value="(?&lt;!EscapedLog\.of\(Logger\.class, )LoggerFactory\.getLogger\(" />
+    <property name="message" value="Write EscapedLog.of(Logger.class, LoggerFactory.getLogger(...)), so that names cannot forge log lines." />
+  </module>
 </module>

@@ -44,6 +44,7 @@ import io.annulus.runtime.system.CompiledApart;
 import io.annulus.runtime.system.RequiredModules;
 import io.annulus.runtime.system.RunningJvm;
 import io.annulus.runtime.system.SystemRuntime;
+import io.annulus.spi.text.EscapedLog;
 import io.annulus.storage.disk.DiskNames;
 import io.annulus.storage.disk.DiskStorage;
 import io.annulus.storage.disk.DiskStorageConfig;
@@ -91,7 +92,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class AnnulusNode implements AutoCloseable {
 
-    private static final Logger LOG = LoggerFactory.getLogger(AnnulusNode.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(AnnulusNode.class));
 
     /** For operations under way, and then for what is kept for others. */
     private static final int DRAIN_MILLIS = 5_000;

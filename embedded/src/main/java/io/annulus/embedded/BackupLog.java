@@ -4,6 +4,7 @@ import io.annulus.api.ring.RingService;
 import io.annulus.api.ring.RingState;
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.spi.backup.BackupEvents;
+import io.annulus.spi.text.EscapedLog;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -11,7 +12,7 @@ import org.slf4j.LoggerFactory;
 /** Logs the events of backups and restores, because an embedded node has no other event log. */
 final class BackupLog {
 
-    private static final Logger LOG = LoggerFactory.getLogger(BackupLog.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(BackupLog.class));
 
     private BackupLog() {}
 

@@ -4,6 +4,7 @@ import io.annulus.api.cluster.MemberView;
 import io.annulus.api.cluster.Membership;
 import io.annulus.api.cluster.NodeSettings;
 import io.annulus.api.runtime.Waits;
+import io.annulus.spi.text.EscapedLog;
 import java.util.List;
 import java.util.StringJoiner;
 import java.util.concurrent.CompletableFuture;
@@ -17,7 +18,7 @@ import org.slf4j.LoggerFactory;
 /** Blocks the application until the cluster reaches a state, and explains the delay. Any thread but the loop. Closing the node ends every wait. */
 final class ClusterWait {
 
-    private static final Logger LOG = LoggerFactory.getLogger(ClusterWait.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(ClusterWait.class));
     private static final int SECOND_MILLIS = 1_000;
     private static final int MAX_MEMBERS_NAMED = 10;
 

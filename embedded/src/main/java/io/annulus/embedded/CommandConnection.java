@@ -3,6 +3,8 @@ package io.annulus.embedded;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.annulus.shell.TerminalStream;
+import io.annulus.spi.text.ControlCharacters;
+import io.annulus.spi.text.EscapedLog;
 import java.io.BufferedOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -22,7 +24,7 @@ final class CommandConnection {
 
     static final int MAX_REQUEST_BYTES = 2 << 20;
 
-    private static final Logger LOG = LoggerFactory.getLogger(CommandConnection.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(CommandConnection.class));
 
     private final SocketChannel channel;
     private int allowedBytes = MAX_REQUEST_BYTES;
@@ -59,7 +61,7 @@ final class CommandConnection {
 
     /** Ends the call with an error. */
     void refuse(String message) throws IOException {
-        send(CommandClient.ERROR, UTF_8.encode("Error executing command: " + TerminalStream.escape(message) + "\n"));
+        send(CommandClient.ERROR, UTF_8.encode("Error executing command: " + ControlCharacters.escape(message) + "\n"));
         exit(1);
     }
 

@@ -1,6 +1,8 @@
 package io.annulus.embedded;
 
 import io.annulus.api.cluster.NodeSettings;
+import io.annulus.spi.text.EscapedLog;
+import io.annulus.spi.text.Quoted;
 import io.annulus.support.config.Configuration;
 import io.annulus.support.config.keys.TransportKeys;
 import java.io.IOException;
@@ -23,7 +25,7 @@ final class CommandServer {
 
     static final int MAX_COMMANDS = 16;
 
-    private static final Logger LOG = LoggerFactory.getLogger(CommandServer.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(CommandServer.class));
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long CLOSE_NANOS = TimeUnit.SECONDS.toNanos(2);
 
@@ -57,7 +59,10 @@ final class CommandServer {
                     writeClient(data, socket),
                     columns -> new CommandTarget(inEffect(config, keys), services, columns));
             server.acceptor.start();
-            LOG.info("Run commands on node {} with: java -jar {} kv:status", node.node(), server.client);
+            LOG.info(
+                    "Run commands on node {} with: java -jar {} kv:status",
+                    node.node(),
+                    Quoted.forShell(server.client));
             return server::close;
         } catch (IOException | UnsupportedOperationException e) {
             LOG.warn(

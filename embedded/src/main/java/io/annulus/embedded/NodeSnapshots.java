@@ -7,6 +7,7 @@ import io.annulus.api.storage.Snapshot;
 import io.annulus.api.storage.Snapshots;
 import io.annulus.spi.repair.SnapshotWait;
 import io.annulus.spi.storage.SnapshotNames;
+import io.annulus.spi.text.EscapedLog;
 import io.annulus.support.loop.LoopCall;
 import java.util.List;
 import java.util.Objects;
@@ -26,7 +27,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class NodeSnapshots {
 
-    private static final Logger LOG = LoggerFactory.getLogger(NodeSnapshots.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(NodeSnapshots.class));
     private static final long PATIENCE_MILLIS = 600_000;
 
     /** The options of {@link #restore}. */

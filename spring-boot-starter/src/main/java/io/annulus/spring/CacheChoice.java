@@ -1,6 +1,7 @@
 package io.annulus.spring;
 
 import io.annulus.jcache.AnnulusCachingProvider;
+import io.annulus.spi.text.EscapedLog;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -20,7 +21,7 @@ import org.springframework.util.StringUtils;
 record CacheChoice(ConfigurableListableBeanFactory beans, ConfigurableEnvironment environment) {
     static final String JCACHE_PROVIDER = "spring.cache.jcache.provider";
 
-    private static final Logger LOG = LoggerFactory.getLogger(CacheChoice.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(CacheChoice.class));
     private static final String TYPE = "spring.cache.type";
 
     /** Matches if the starter provides the cache manager. */

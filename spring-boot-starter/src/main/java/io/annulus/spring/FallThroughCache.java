@@ -1,5 +1,6 @@
 package io.annulus.spring;
 
+import io.annulus.spi.text.EscapedLog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -17,7 +18,7 @@ import org.springframework.util.function.SingletonSupplier;
 
 /** A cache as {@code @Cacheable} sees it if failures fall through: a failed read is a miss, and a failed fill is only logged. Thread-safe. */
 final class FallThroughCache implements Cache {
-    private static final Logger LOG = LoggerFactory.getLogger(FallThroughCache.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(FallThroughCache.class));
     private static final long WARN_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     final LongAdder failures = new LongAdder();

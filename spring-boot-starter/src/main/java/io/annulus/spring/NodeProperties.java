@@ -2,6 +2,7 @@ package io.annulus.spring;
 
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.embedded.AnnulusConfig;
+import io.annulus.spi.text.EscapedLog;
 import java.io.UncheckedIOException;
 import java.net.DatagramSocket;
 import java.net.SocketException;
@@ -21,7 +22,7 @@ import org.springframework.core.env.Environment;
 
 /** Turns {@code annulus.FILE.KEY} and {@code annulus.keyspace.NAME.KEY} into the keys of the configuration files. */
 final class NodeProperties {
-    private static final Logger LOG = LoggerFactory.getLogger(NodeProperties.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(NodeProperties.class));
     private static final String FILES = "node|storage|transport|membership|ring|replication|repair|backup|regions";
 
     /** The groups are the file and the key. An index at the end marks an element of a list. */

@@ -2,6 +2,7 @@ package io.annulus.spring;
 
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.embedded.AnnulusConfig;
+import io.annulus.spi.text.EscapedLog;
 import java.util.Collection;
 import java.util.Objects;
 import java.util.Optional;
@@ -24,7 +25,7 @@ import org.springframework.util.ReflectionUtils;
 /** Warns at the start of properties that have no effect, but may be right in another deployment or for a cache that is created later. */
 record UnusedProperties(ConfigurableListableBeanFactory beans, Environment environment)
         implements SmartInitializingSingleton {
-    private static final Logger LOG = LoggerFactory.getLogger(UnusedProperties.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(UnusedProperties.class));
 
     @Override
     public void afterSingletonsInstantiated() {

@@ -1,5 +1,6 @@
 package io.annulus.transport.aeron;
 
+import io.annulus.spi.text.EscapedLog;
 import io.annulus.transport.TransportConfig;
 import io.annulus.transport.seal.Sealing;
 import io.annulus.transport.seal.Segments;
@@ -22,7 +23,7 @@ record DatagramSizes(int frameBytes, int shortBytes, boolean isSegmented, boolea
     /** The tag on the status messages of a node that joins segments and acknowledges sparse streams. Earlier releases send no tag and ignore it. */
     static final long JOINS_SEGMENTS = 1;
 
-    private static final Logger LOG = LoggerFactory.getLogger(DatagramSizes.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(DatagramSizes.class));
     private static final int LOOPBACK_BYTES = 8 << 10;
 
     /** Fits an MTU of 1,280 with IPv6 and encryption. A frame cannot be cut once it is in a stream, so a longer one would block that when its path shrinks. */

@@ -1,6 +1,7 @@
 package io.annulus.transport.aeron;
 
 import io.annulus.api.runtime.TimeSource;
+import io.annulus.spi.text.EscapedLog;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
@@ -9,7 +10,7 @@ import org.slf4j.LoggerFactory;
 /** Logs what goes wrong with messages, at most one line in ten seconds of each kind. Any thread. */
 final class FaultLog {
 
-    private static final Logger LOG = LoggerFactory.getLogger(AeronMessenger.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(AeronMessenger.class));
     private static final long QUIET_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final TimeSource time;

@@ -3,6 +3,7 @@ package io.annulus.transport.aeron;
 import io.annulus.api.admin.Problem;
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.NodeRuntime;
+import io.annulus.spi.text.EscapedLog;
 import io.annulus.transport.seal.ClusterKey;
 import io.annulus.transport.seal.Keyring;
 import java.io.IOException;
@@ -15,7 +16,7 @@ import org.slf4j.LoggerFactory;
 /** Gives the messenger the keys of the file when they have changed there. Its state belongs to the loop; the file is read beside it. */
 public final class KeyWatch implements AutoCloseable {
 
-    private static final Logger LOG = LoggerFactory.getLogger(KeyWatch.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(KeyWatch.class));
     private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private final KeyFile file;

@@ -2,6 +2,7 @@ package io.annulus.transport.aeron;
 
 import io.annulus.api.admin.Problem;
 import io.annulus.api.cluster.Endpoint;
+import io.annulus.spi.text.EscapedLog;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -11,7 +12,7 @@ import org.slf4j.LoggerFactory;
 /** What probing has found for each connected peer. Written by the loop, read by any thread. */
 final class PathMtus {
 
-    private static final Logger LOG = LoggerFactory.getLogger(PathMtus.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(PathMtus.class));
 
     private final Map<Endpoint, Integer> mtus = new ConcurrentHashMap<>();
     private final Map<Endpoint, Integer> blocked = new ConcurrentHashMap<>();

@@ -4,6 +4,7 @@ import io.aeron.CommonContext;
 import io.aeron.protocol.HeaderFlyweight;
 import io.aeron.protocol.RttMeasurementFlyweight;
 import io.annulus.api.cluster.Endpoint;
+import io.annulus.spi.text.EscapedLog;
 import java.io.IOException;
 import java.net.Inet6Address;
 import java.nio.ByteBuffer;
@@ -17,7 +18,7 @@ import org.slf4j.LoggerFactory;
  */
 final class PathProbes {
 
-    private static final Logger LOG = LoggerFactory.getLogger(PathProbes.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(PathProbes.class));
 
     /** The IP and UDP headers. */
     private static final int IPV4_BYTES = 28;

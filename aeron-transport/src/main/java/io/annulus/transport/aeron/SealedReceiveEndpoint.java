@@ -3,6 +3,7 @@ package io.annulus.transport.aeron;
 import io.aeron.driver.DataPacketDispatcher;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.media.UdpChannel;
+import io.annulus.spi.text.EscapedLog;
 import io.annulus.transport.frame.DroppedFrameException;
 import io.annulus.transport.seal.IncomingSeal;
 import io.annulus.transport.seal.Segments;
@@ -18,7 +19,7 @@ import org.slf4j.LoggerFactory;
 /** The socket at which a node receives, with everything that passes it sealed. Loop only. */
 final class SealedReceiveEndpoint extends ReceiveEndpoint {
 
-    private static final Logger LOG = LoggerFactory.getLogger(SealedReceiveEndpoint.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(SealedReceiveEndpoint.class));
 
     private final SealedChannels channels;
     private final IncomingSeal seal;

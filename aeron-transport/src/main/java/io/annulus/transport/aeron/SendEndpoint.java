@@ -11,6 +11,7 @@ import io.aeron.protocol.NakFlyweight;
 import io.aeron.protocol.RttMeasurementFlyweight;
 import io.aeron.protocol.SetupFlyweight;
 import io.aeron.protocol.StatusMessageFlyweight;
+import io.annulus.spi.text.EscapedLog;
 import io.annulus.transport.TransportCounter;
 import io.annulus.transport.TransportStats;
 import java.io.IOException;
@@ -34,7 +35,7 @@ import org.slf4j.LoggerFactory;
  */
 class SendEndpoint extends SendChannelEndpoint {
 
-    private static final Logger LOG = LoggerFactory.getLogger(SendEndpoint.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(SendEndpoint.class));
 
     /** Holds the windows of a nearby peer, because segmented sends fill the buffer faster than a device drains it. */
     private static final int SEND_BUFFER_BYTES = 512 << 10;

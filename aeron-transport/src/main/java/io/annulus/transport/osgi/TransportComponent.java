@@ -8,6 +8,7 @@ import io.annulus.api.runtime.Messenger;
 import io.annulus.api.runtime.NodeRuntime;
 import io.annulus.api.storage.StorageEngine;
 import io.annulus.spi.config.SettingsNotices;
+import io.annulus.spi.text.EscapedLog;
 import io.annulus.support.config.History;
 import io.annulus.support.config.NodeHistory;
 import io.annulus.support.config.Values;
@@ -46,7 +47,7 @@ import org.slf4j.LoggerFactory;
         attribute = "objectClass:List<String>=\"io.annulus.api.runtime.Messenger,io.annulus.api.net.Network\"")
 public final class TransportComponent extends NodePart {
 
-    private static final Logger LOG = LoggerFactory.getLogger(TransportComponent.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(TransportComponent.class));
 
     @Reference
     private NodeSettings node;

@@ -3,6 +3,7 @@ package io.annulus.transport.osgi;
 import io.annulus.api.net.Network;
 import io.annulus.api.net.PeerTraffic;
 import io.annulus.api.runtime.EventLoop;
+import io.annulus.spi.text.EscapedLog;
 import java.lang.management.ManagementFactory;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,7 +20,7 @@ final class TransportManagement implements TransportMXBean, AutoCloseable {
 
     static final String NAME = "io.annulus:type=Transport";
 
-    private static final Logger LOG = LoggerFactory.getLogger(TransportManagement.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(TransportManagement.class));
     private static final long PATIENCE_MILLIS = 5_000;
 
     private final Network network;

@@ -2,6 +2,7 @@ package io.annulus.camel;
 
 import io.annulus.api.OverloadedException;
 import io.annulus.api.UnavailableException;
+import io.annulus.spi.text.EscapedLog;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.apache.camel.processor.aggregate.AggregateProcessor;
@@ -12,7 +13,7 @@ import org.slf4j.LoggerFactory;
 
 /** Guards the tasks of Camel's aggregator that survive no exception but a conflict. Only the stack shows which one calls the repository. Thread-safe. */
 final class AggregatorTasks {
-    private static final Logger LOG = LoggerFactory.getLogger(AggregatorTasks.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(AggregatorTasks.class));
 
     private enum Task {
         /** That of {@code completionInterval}, which would never run again. */

@@ -1,6 +1,7 @@
 package io.annulus.camel;
 
 import io.annulus.api.Keyspace;
+import io.annulus.spi.text.EscapedLog;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -21,7 +22,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class AnnulusAggregationRepository extends ServiceSupport
         implements OptimisticLockingAggregationRepository, RecoverableAggregationRepository {
-    private static final Logger LOG = LoggerFactory.getLogger(AnnulusAggregationRepository.class);
+    private static final Logger LOG =
+            EscapedLog.of(Logger.class, LoggerFactory.getLogger(AnnulusAggregationRepository.class));
 
     private final GroupStore store;
     private final Recovery recovery;

@@ -3,6 +3,7 @@ package io.annulus.camel;
 import io.annulus.api.ConditionalResult;
 import io.annulus.api.Expected;
 import io.annulus.api.map.Codecs;
+import io.annulus.spi.text.EscapedLog;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
@@ -19,7 +20,7 @@ import org.slf4j.LoggerFactory;
  * holder. It is renewed on the store's callback threads. Thread-safe.
  */
 final class Claim {
-    private static final Logger LOG = LoggerFactory.getLogger(Claim.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(Claim.class));
     private static final char FORMAT = '?';
     private static final int RENEWALS_PER_LEASE = 5;
     private static final int MOST_FAILURES = 60 * RENEWALS_PER_LEASE;

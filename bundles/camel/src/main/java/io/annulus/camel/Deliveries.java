@@ -1,6 +1,7 @@
 package io.annulus.camel;
 
 import io.annulus.api.AnnulusException;
+import io.annulus.spi.text.EscapedLog;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * so a short delivery writes none. Thread-safe.
  */
 final class Deliveries {
-    private static final Logger LOG = LoggerFactory.getLogger(Deliveries.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(Deliveries.class));
     private static final int MOST = 100_000;
 
     private enum State {

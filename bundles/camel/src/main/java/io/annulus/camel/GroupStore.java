@@ -7,6 +7,7 @@ import io.annulus.api.Keyspace;
 import io.annulus.api.ReadResult;
 import io.annulus.api.admin.FeatureLevel;
 import io.annulus.api.map.Codecs;
+import io.annulus.spi.text.EscapedLog;
 import java.io.InputStream;
 import java.util.Optional;
 import java.util.UUID;
@@ -24,7 +25,7 @@ import org.slf4j.LoggerFactory;
  */
 record GroupStore(
         Keyspace keyspace, ExchangeFormat format, Entries open, Entries completed, Entries claims, long leaseMillis) {
-    private static final Logger LOG = LoggerFactory.getLogger(GroupStore.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(GroupStore.class));
 
     /** The exchange property with the version of the key from which a group was read. */
     static final String VERSION = "AnnulusAggregationVersion";

@@ -5,6 +5,7 @@ import io.annulus.api.Keyspace;
 import io.annulus.api.LeaseHolder;
 import io.annulus.api.lock.Leadership;
 import io.annulus.api.lock.Locks;
+import io.annulus.spi.text.EscapedLog;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -24,7 +25,7 @@ import org.slf4j.LoggerFactory;
 
 /** The election for one namespace. It knows the local member and the leader. Any thread. */
 final class LeaseView extends AbstractCamelClusterView {
-    private static final Logger LOG = LoggerFactory.getLogger(LeaseView.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(LeaseView.class));
     private static final int REMINDER_SECONDS = 60;
     private static final int REJOIN_SECONDS = 10;
 

@@ -2,6 +2,7 @@ package io.annulus.camel;
 
 import io.annulus.api.AnnulusException;
 import io.annulus.camel.Deliveries.Delivery;
+import io.annulus.spi.text.EscapedLog;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -19,7 +20,7 @@ import org.slf4j.LoggerFactory;
 
 /** Decides which completed groups need another delivery, and takes them. A scan or recovery logs its failures, because an exception would end Camel's recover task. Thread-safe. */
 final class Recovery {
-    private static final Logger LOG = LoggerFactory.getLogger(Recovery.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(Recovery.class));
     private static final int MOST_WATCHED = 10_000;
 
     /** Since when this node has seen a delivery without a claim. */

@@ -1,5 +1,6 @@
 package io.annulus.camel;
 
+import io.annulus.spi.text.EscapedLog;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.apache.camel.CamelContext;
@@ -12,7 +13,7 @@ import org.slf4j.LoggerFactory;
  * stopped context could keep a route from running on any node.
  */
 final class ShutdownWait {
-    private static final Logger LOG = LoggerFactory.getLogger(ShutdownWait.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(ShutdownWait.class));
     private static final long POLL_MILLIS = 20;
     private static final long BRIEF_MILLIS = 1_000;
 

@@ -5,6 +5,7 @@ import io.annulus.api.Expected;
 import io.annulus.api.bulk.Chunk;
 import io.annulus.api.bulk.Cursor;
 import io.annulus.api.bulk.Item;
+import io.annulus.spi.text.EscapedLog;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -25,7 +26,7 @@ import org.slf4j.LoggerFactory;
  * noticed, because Camel keeps its timers in the node that added the message. One thread at a time.
  */
 final class Sweep {
-    private static final Logger LOG = LoggerFactory.getLogger(Sweep.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(Sweep.class));
     private static final long PART_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final int MOST_TIMERS = 100_000;
     private static final long NEVER = Long.MAX_VALUE;

@@ -1,5 +1,6 @@
 package io.annulus.jcache;
 
+import io.annulus.spi.text.EscapedLog;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -31,7 +32,7 @@ import org.slf4j.LoggerFactory;
  * @param <V> the type of the values
  */
 public final class AnnulusCache<K, V> implements Cache<K, V> {
-    private static final Logger LOG = LoggerFactory.getLogger(AnnulusCache.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(AnnulusCache.class));
 
     private final AnnulusCacheManager manager;
     private final String name;

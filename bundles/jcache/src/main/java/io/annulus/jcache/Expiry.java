@@ -1,5 +1,6 @@
 package io.annulus.jcache;
 
+import io.annulus.spi.text.EscapedLog;
 import java.util.Optional;
 import java.util.function.Supplier;
 import javax.cache.expiry.Duration;
@@ -9,7 +10,7 @@ import org.slf4j.LoggerFactory;
 
 /** Turns a cache's expiry policy into wall times, of which 0 means at once. Any thread. */
 record Expiry(ExpiryPolicy policy, Host host) {
-    private static final Logger LOG = LoggerFactory.getLogger(Expiry.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(Expiry.class));
 
     /** Reads write an entry at most this often within its duration, so it may expire by that fraction early. */
     private static final int EXTENSIONS = 20;

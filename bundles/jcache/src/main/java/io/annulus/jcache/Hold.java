@@ -2,6 +2,7 @@ package io.annulus.jcache;
 
 import io.annulus.api.OutcomeUnknownException;
 import io.annulus.api.StoreClosedException;
+import io.annulus.spi.text.EscapedLog;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -18,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * could not; they change the record only by compare-and-set.
  */
 final class Hold {
-    private static final Logger LOG = LoggerFactory.getLogger(Hold.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(Hold.class));
     private static final long RENEW_MILLIS = Guard.HOLD_MILLIS / 4;
     private static final long RETRY_MILLIS = 250;
     private static final long INVALIDATE_MILLIS = TimeUnit.DAYS.toMillis(1);

@@ -1,5 +1,6 @@
 package io.annulus.jcache;
 
+import io.annulus.spi.text.EscapedLog;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -26,7 +27,7 @@ import org.slf4j.LoggerFactory;
 
 /** Calls a cache's loader and writer, if it has them, and wraps their failures as the specification says. Any thread. */
 final class Integration<K, V> {
-    private static final Logger LOG = LoggerFactory.getLogger(Integration.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(Integration.class));
 
     /** A call that hangs must not keep its cache open. */
     private static final int CLOSE_WAIT_SECONDS = 5;

@@ -1,5 +1,6 @@
 package io.annulus.jcache;
 
+import io.annulus.spi.text.EscapedLog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -23,7 +24,7 @@ import org.slf4j.LoggerFactory;
 
 /** The listeners of a cache, which get the changes that are made through it on this node. Any thread. */
 final class Listeners<K, V> {
-    private static final Logger LOG = LoggerFactory.getLogger(Listeners.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(Listeners.class));
 
     private record Registration<K, V>(
             CacheEntryListenerConfiguration<K, V> configuration,

@@ -9,6 +9,7 @@ import io.annulus.spi.region.Links;
 import io.annulus.spi.ring.AgreedValues;
 import io.annulus.spi.ring.CacheKeyspaces;
 import io.annulus.spi.ring.Generation;
+import io.annulus.spi.text.EscapedLog;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
@@ -37,7 +38,7 @@ final class OwnKeyspace {
         }
     }
 
-    private static final Logger LOG = LoggerFactory.getLogger(OwnKeyspace.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(OwnKeyspace.class));
     private static final String MAX_TTL = "maxTtlMillis";
     private static final String MAX_VALUE = "maxValueBytes";
     private static final int CREATE_ATTEMPTS = 5;

@@ -10,6 +10,7 @@ import io.annulus.api.ReadResult;
 import io.annulus.api.WriteOptions;
 import io.annulus.api.admin.FeatureLevel;
 import io.annulus.spi.health.Blocking;
+import io.annulus.spi.text.EscapedLog;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -39,7 +40,7 @@ final class Placement {
         void deleteWhile(BooleanSupplier condition);
     }
 
-    private static final Logger LOG = LoggerFactory.getLogger(Placement.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(Placement.class));
     private static final long LEASE_MILLIS = 1_000;
 
     /** Allows for clocks that run at different rates. */

@@ -1,6 +1,7 @@
 package io.annulus.jcache;
 
 import io.annulus.api.map.Codecs;
+import io.annulus.spi.text.EscapedLog;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -36,7 +37,7 @@ import org.slf4j.LoggerFactory;
  * and only for allowed classes, which is checked in both directions. Any thread.
  */
 final class Serializer {
-    private static final Logger LOG = LoggerFactory.getLogger(Serializer.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(Serializer.class));
     private static final String VALUE_TYPES =
             "java.lang.*;java.math.*;java.time.*;java.util.*;java.sql.*;java.io.Serializable;java.net.URI;sun.util.calendar.ZoneInfo";
 

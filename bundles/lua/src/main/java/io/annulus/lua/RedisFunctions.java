@@ -5,6 +5,7 @@ import static org.luaj.vm2.LuaValue.valueOf;
 
 import io.annulus.spi.resp.Reply;
 import io.annulus.spi.resp.ScriptEngine;
+import io.annulus.spi.text.EscapedLog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -17,7 +18,7 @@ import org.slf4j.LoggerFactory;
 
 /** The library {@code redis}. */
 final class RedisFunctions {
-    private static final Logger LOG = LoggerFactory.getLogger(RedisFunctions.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(RedisFunctions.class));
 
     private RedisFunctions() {}
 

@@ -20,6 +20,7 @@ import io.annulus.api.runtime.Sender;
 import io.annulus.api.storage.StoreIdentity;
 import io.annulus.spi.membership.Presence;
 import io.annulus.spi.ring.RingFollower;
+import io.annulus.spi.text.EscapedLog;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -38,7 +39,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class GossipMembership implements Membership, Presence, RingFollower, AutoCloseable {
 
-    private static final Logger LOG = LoggerFactory.getLogger(GossipMembership.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(GossipMembership.class));
     private static final Comparator<MemberView> BY_NAME =
             Comparator.comparing(view -> view.member().node());
     private static final long SILENCE_SHOWN_NANOS = 1_000_000_000;

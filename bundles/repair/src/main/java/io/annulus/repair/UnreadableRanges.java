@@ -9,6 +9,7 @@ import io.annulus.api.message.ReplicaStatus;
 import io.annulus.api.runtime.Completion;
 import io.annulus.spi.repair.KeyspaceRanges;
 import io.annulus.spi.repair.UnreadableRequest;
+import io.annulus.spi.text.EscapedLog;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -17,7 +18,7 @@ import org.slf4j.LoggerFactory;
 
 /** The ranges of this node that no owner can read, and the operator's decision on them. A restart lists them again. Owned by the event loop. */
 final class UnreadableRanges {
-    private static final Logger LOG = LoggerFactory.getLogger(UnreadableRanges.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(UnreadableRanges.class));
     private static final int MOST_RANGES = 256;
 
     private final RepairEnvironment environment;

@@ -17,6 +17,7 @@ import io.annulus.replication.definition.Terms;
 import io.annulus.replication.operation.MergeFunctions;
 import io.annulus.spi.ring.AgreedValues;
 import io.annulus.spi.ring.Generation;
+import io.annulus.spi.text.EscapedLog;
 import io.annulus.support.loop.Completions;
 import java.util.ArrayDeque;
 import java.util.Collection;
@@ -37,7 +38,7 @@ import org.slf4j.LoggerFactory;
 /** The keyspaces of this node: those of its files, and those that the ring gives to every node. Owned by the event loop. */
 final class OpenKeyspaces implements LocalKeyspaces {
 
-    private static final Logger LOG = LoggerFactory.getLogger(OpenKeyspaces.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(OpenKeyspaces.class));
 
     private final NodeContext node;
     private final OpenKeyspace.Means means;

@@ -6,6 +6,7 @@ import io.annulus.api.Keyspace;
 import io.annulus.api.bulk.Cursor;
 import io.annulus.api.bulk.StoredRecord;
 import io.annulus.api.bulk.StoredValue;
+import io.annulus.spi.text.EscapedLog;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -19,7 +20,7 @@ final class Census {
     /** @param meanTtlMillis of the keys that expire */
     record Count(long keys, long expiring, long meanTtlMillis, boolean isEstimate) {}
 
-    private static final Logger LOG = LoggerFactory.getLogger(Census.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(Census.class));
     private static final int MOST_PAGES = 8;
 
     /** Clients send {@code INFO} whenever they connect, so a count is reused for this many times as long as it took. */

@@ -2,6 +2,7 @@ package io.annulus.resp;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.annulus.spi.text.EscapedLog;
 import java.io.IOException;
 import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
@@ -24,7 +25,7 @@ import org.slf4j.LoggerFactory;
 
 /** Accepts connections, gives them turns, and closes those that exceed a limit. It runs on one thread, and others only post tasks. */
 final class Listener {
-    private static final Logger LOG = LoggerFactory.getLogger(Listener.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(Listener.class));
     private static final int BACKLOG = 4096;
     private static final int ACCEPTS_PER_TURN = 64;
     private static final int MOST_ANONYMOUS = 256;

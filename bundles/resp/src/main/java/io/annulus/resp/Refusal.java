@@ -4,6 +4,7 @@ import io.annulus.api.AnnulusException;
 import io.annulus.api.LimitExceededException;
 import io.annulus.api.WrongTypeException;
 import io.annulus.spi.resp.Reply;
+import io.annulus.spi.text.EscapedLog;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import org.slf4j.Logger;
@@ -15,7 +16,7 @@ import org.slf4j.LoggerFactory;
  */
 final class Refusal extends RuntimeException {
     private static final long serialVersionUID = 1L;
-    private static final Logger LOG = LoggerFactory.getLogger(Refusal.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(Refusal.class));
     private static final String REFUSED = "REFUSED ";
 
     /** The name for the doctor's list, or empty for that of the running command. */

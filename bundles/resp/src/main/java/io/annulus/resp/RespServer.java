@@ -7,6 +7,7 @@ import io.annulus.api.runtime.Cancellable;
 import io.annulus.spi.health.ClassLoaders;
 import io.annulus.spi.health.Monitored;
 import io.annulus.spi.resp.PortMetrics;
+import io.annulus.spi.text.EscapedLog;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -23,7 +24,7 @@ import org.slf4j.LoggerFactory;
  * node starts it after the node, and closes it first. The node reports the port's problems and metrics with its own. Thread-safe.
  */
 public final class RespServer implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(RespServer.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(RespServer.class));
     private static final int CLOSE_SECONDS = 10;
 
     private final Annulus annulus;

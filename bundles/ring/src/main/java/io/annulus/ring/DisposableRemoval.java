@@ -12,6 +12,7 @@ import io.annulus.spi.health.LossAdvice;
 import io.annulus.spi.ring.AgreedValues;
 import io.annulus.spi.ring.Disposables;
 import io.annulus.spi.ring.Leavers;
+import io.annulus.spi.text.EscapedLog;
 import io.annulus.support.peer.Majority;
 import io.annulus.support.peer.Peers;
 import java.util.LinkedHashMap;
@@ -27,7 +28,7 @@ import org.slf4j.LoggerFactory;
 /** Removes the {@link Disposables} that have gone. Every node counts their absence, and the voter that leads jobs proposes. Owned by the event loop. */
 final class DisposableRemoval {
 
-    private static final Logger LOG = LoggerFactory.getLogger(DisposableRemoval.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(DisposableRemoval.class));
 
     /** The grace time of a node that owns nothing yet, has a successor under its name, or holds up another's stop. */
     private static final int URGENT_SECONDS = 2;

@@ -11,6 +11,7 @@ import io.annulus.api.storage.StorageEngine;
 import io.annulus.spi.region.Tenure;
 import io.annulus.spi.ring.Disposables;
 import io.annulus.spi.ring.Leavers;
+import io.annulus.spi.text.EscapedLog;
 import io.annulus.support.peer.Majority;
 import io.annulus.support.peer.Peers;
 import java.util.List;
@@ -26,7 +27,7 @@ final class DisposableSelf {
 
     static final String PROBLEM = "disposable";
 
-    private static final Logger LOG = LoggerFactory.getLogger(DisposableSelf.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(DisposableSelf.class));
     private static final long STOP_LOOK_MILLIS = 100;
 
     private final Peers peers;

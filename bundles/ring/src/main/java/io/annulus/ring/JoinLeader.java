@@ -15,6 +15,7 @@ import io.annulus.spi.ring.AgreedValues;
 import io.annulus.spi.ring.Disposables;
 import io.annulus.spi.ring.Joining;
 import io.annulus.spi.ring.Leavers;
+import io.annulus.spi.text.EscapedLog;
 import io.annulus.support.peer.Majority;
 import io.annulus.support.peer.Peers;
 import java.util.List;
@@ -32,7 +33,7 @@ import org.slf4j.LoggerFactory;
  */
 final class JoinLeader {
 
-    private static final Logger LOG = LoggerFactory.getLogger(JoinLeader.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(JoinLeader.class));
     private static final long REPORTS_MILLIS = 1_000;
 
     /** An attempt takes messages to every node. */

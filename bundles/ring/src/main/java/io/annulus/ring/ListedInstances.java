@@ -3,6 +3,7 @@ package io.annulus.ring;
 import io.annulus.api.cluster.Endpoint;
 import io.annulus.api.cluster.Member;
 import io.annulus.api.runtime.Completion;
+import io.annulus.spi.text.EscapedLog;
 import io.annulus.support.peer.Peers;
 import java.util.HashMap;
 import java.util.List;
@@ -15,7 +16,7 @@ import org.slf4j.LoggerFactory;
 /** Matches the addresses that the seeds list with nodes, whose hosts may be names or be spelled in another way. Owned by the event loop. */
 final class ListedInstances {
 
-    private static final Logger LOG = LoggerFactory.getLogger(ListedInstances.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(ListedInstances.class));
 
     private final Peers peers;
 

@@ -4,6 +4,7 @@ import io.annulus.api.cluster.NodeId;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.StorageEngine;
 import io.annulus.spi.identity.Lineage;
+import io.annulus.spi.text.EscapedLog;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -15,7 +16,7 @@ import org.slf4j.LoggerFactory;
  */
 final class MemberMark {
 
-    private static final Logger LOG = LoggerFactory.getLogger(MemberMark.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(MemberMark.class));
     private static final String NAME = "was-member";
 
     private final NodeId self;

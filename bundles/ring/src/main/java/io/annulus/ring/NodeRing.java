@@ -13,6 +13,7 @@ import io.annulus.api.storage.StorageEngine;
 import io.annulus.ring.vote.Decided;
 import io.annulus.ring.vote.Election;
 import io.annulus.ring.vote.Elector;
+import io.annulus.spi.text.EscapedLog;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,7 +21,7 @@ import org.slf4j.LoggerFactory;
 /** All that a node does about its ring: finds it, votes on the next, leads movements, takes changes. On the event loop. */
 public final class NodeRing {
 
-    private static final Logger LOG = LoggerFactory.getLogger(NodeRing.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(NodeRing.class));
 
     private final RingFormation formation;
     private final Elector elector;

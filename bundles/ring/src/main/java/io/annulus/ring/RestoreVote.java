@@ -7,13 +7,14 @@ import io.annulus.api.runtime.Completion;
 import io.annulus.api.runtime.NodeRuntime;
 import io.annulus.ring.vote.Elector;
 import io.annulus.ring.witness.RingFacts;
+import io.annulus.spi.text.EscapedLog;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Has the first vote after a restore of all nodes record it among the {@link Restores}, and calls that vote if nothing else does. On the event loop. */
 final class RestoreVote {
 
-    private static final Logger LOG = LoggerFactory.getLogger(RestoreVote.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(RestoreVote.class));
     private static final long LOOK_NANOS = 100_000_000L;
 
     /** Other nodes leave the proposal to the voters for so many looks. */

@@ -10,6 +10,7 @@ import io.annulus.ring.vote.Electorate;
 import io.annulus.spi.health.LossAdvice;
 import io.annulus.spi.ring.Leavers;
 import io.annulus.spi.ring.SettledArcs;
+import io.annulus.spi.text.EscapedLog;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,7 +26,7 @@ import org.slf4j.LoggerFactory;
  */
 final class RingHealth {
 
-    private static final Logger LOG = LoggerFactory.getLogger(RingHealth.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(RingHealth.class));
 
     private static final String NO_AGREEMENT = "the voters have not agreed on its next step";
 

@@ -3,6 +3,7 @@ package io.annulus.storage.disk;
 import io.annulus.api.cluster.NodeId;
 import io.annulus.api.storage.QuarantinedRange;
 import io.annulus.spi.storage.DiskSpace;
+import io.annulus.spi.text.EscapedLog;
 import io.annulus.storage.DataDirectory;
 import io.annulus.storage.EngineEvents;
 import java.io.IOException;
@@ -14,7 +15,7 @@ import org.slf4j.LoggerFactory;
 /** Logs what an operator should know. Nobody asks for a logger before there is something to say: a first start is quicker. */
 final class LoggedEvents implements EngineEvents {
 
-    private static final Logger LOG = LoggerFactory.getLogger(DiskStorage.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(DiskStorage.class));
 
     /** A data directory was opened. */
     static void opened(NodeId node, DataDirectory directory) throws IOException {

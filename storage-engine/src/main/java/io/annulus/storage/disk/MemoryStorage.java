@@ -5,6 +5,7 @@ import io.annulus.api.cluster.NodeId;
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.NodeRuntime;
 import io.annulus.api.storage.StorageEngine;
+import io.annulus.spi.text.EscapedLog;
 import io.annulus.storage.DataDirectory;
 import io.annulus.storage.DirectoryHold;
 import io.annulus.storage.EngineParts;
@@ -28,7 +29,7 @@ import org.slf4j.LoggerFactory;
 /** The engine and threads of {@link DiskStorage} on a {@link MemoryDirectory}. Open and close it on any thread except the event loop. */
 public final class MemoryStorage implements AutoCloseable {
 
-    private static final Logger LOG = LoggerFactory.getLogger(MemoryStorage.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(MemoryStorage.class));
 
     private static final String PROBLEM_KIND = "in-memory";
 

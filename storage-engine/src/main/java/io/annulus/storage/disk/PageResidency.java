@@ -1,5 +1,6 @@
 package io.annulus.storage.disk;
 
+import io.annulus.spi.text.EscapedLog;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
@@ -25,7 +26,7 @@ final class PageResidency implements AutoCloseable {
     /** Reports no page as resident. */
     static final PageResidency UNKNOWN = new PageResidency(List.of(), () -> {});
 
-    private static final Logger LOG = LoggerFactory.getLogger(PageResidency.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(PageResidency.class));
 
     /** These read a cached page without any request to a device. Network and FUSE file systems may revalidate it first. */
     private static final Set<String> LOCAL_FILE_SYSTEMS = Set.of("ext4", "xfs", "btrfs");

@@ -5,6 +5,7 @@ import io.annulus.api.runtime.JvmAccess;
 import io.annulus.api.runtime.NodeRuntime;
 import io.annulus.api.storage.StorageEngine;
 import io.annulus.spi.storage.StrayFiles;
+import io.annulus.spi.text.EscapedLog;
 import io.annulus.storage.disk.DiskNames;
 import io.annulus.storage.disk.DiskStorage;
 import io.annulus.storage.disk.DiskStorageConfig;
@@ -37,7 +38,7 @@ import org.slf4j.LoggerFactory;
 @Capability(namespace = "osgi.service", attribute = "objectClass:List<String>=\"io.annulus.spi.storage.StrayFiles\"")
 public final class StorageComponent extends NodePart {
 
-    private static final Logger LOG = LoggerFactory.getLogger(StorageComponent.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(StorageComponent.class));
 
     @Reference
     private NodeSettings node;

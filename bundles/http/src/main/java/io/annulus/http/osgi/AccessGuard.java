@@ -1,6 +1,7 @@
 package io.annulus.http.osgi;
 
 import io.annulus.http.AccessPolicy;
+import io.annulus.spi.text.EscapedLog;
 import io.annulus.support.config.keys.HttpKeys;
 import io.annulus.support.config.system.KarafValues;
 import java.io.UncheckedIOException;
@@ -18,7 +19,7 @@ import org.slf4j.LoggerFactory;
 @Component(service = AccessGuard.class, configurationPid = "annulus.http", immediate = true)
 public final class AccessGuard {
 
-    private static final Logger LOG = LoggerFactory.getLogger(AccessGuard.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(AccessGuard.class));
     private static final String FILE = "annulus.http.cfg";
     private static final long REREAD_NANOS = TimeUnit.SECONDS.toNanos(1);
 

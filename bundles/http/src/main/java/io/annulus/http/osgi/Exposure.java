@@ -3,6 +3,7 @@ package io.annulus.http.osgi;
 import io.annulus.http.AccessPolicy;
 import io.annulus.http.server.WebSettings;
 import io.annulus.spi.http.HttpExposure;
+import io.annulus.spi.text.EscapedLog;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.List;
@@ -22,7 +23,7 @@ import org.slf4j.LoggerFactory;
 @Component(immediate = true)
 public final class Exposure implements HttpExposure {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Exposure.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(Exposure.class));
 
     private final BundleContext context;
     private final AccessGuard guard;

@@ -1,6 +1,7 @@
 package io.annulus.http.osgi;
 
 import io.annulus.http.AccessPolicy;
+import io.annulus.spi.text.EscapedLog;
 import java.security.Principal;
 import java.util.Objects;
 import java.util.Optional;
@@ -19,7 +20,7 @@ import org.slf4j.LoggerFactory;
 /** The users of Karaf's JAAS realms. Any thread; a login may wait for a file or a directory server. */
 final class JaasUsers implements AccessPolicy.Users {
 
-    private static final Logger LOG = LoggerFactory.getLogger(JaasUsers.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(JaasUsers.class));
 
     /** Users and groups are principals too, and may have the name of a role. */
     private static final String ROLE_PRINCIPAL = "org.apache.karaf.jaas.boot.principal.RolePrincipal";

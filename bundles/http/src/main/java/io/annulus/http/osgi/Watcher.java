@@ -11,6 +11,7 @@ import io.annulus.http.PageState;
 import io.annulus.http.Scene;
 import io.annulus.spi.health.ClassLoaders;
 import io.annulus.spi.ring.RingKeyspaces;
+import io.annulus.spi.text.EscapedLog;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executors;
@@ -31,7 +32,7 @@ import org.slf4j.LoggerFactory;
 @Component(service = Watcher.class)
 public final class Watcher {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Watcher.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(Watcher.class));
     private static final long LOOK_MILLIS = 1_000;
     private static final long LONGEST_WAIT_NANOS = TimeUnit.SECONDS.toNanos(30);
     private static final int ASK_LOOKS = 5;

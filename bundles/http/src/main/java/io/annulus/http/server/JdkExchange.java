@@ -1,6 +1,7 @@
 package io.annulus.http.server;
 
 import com.sun.net.httpserver.HttpExchange;
+import io.annulus.spi.text.EscapedLog;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Map;
@@ -11,7 +12,7 @@ import org.slf4j.LoggerFactory;
 /** A request to the built-in server. Every read and write has a time limit. */
 record JdkExchange(HttpExchange exchange, Workers workers) implements Exchange {
 
-    private static final Logger LOG = LoggerFactory.getLogger(JdkExchange.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(JdkExchange.class));
 
     /** The JDK keeps a buffer for each connection that grows with the largest write. */
     private static final int SLICE_BYTES = 8192;

@@ -1,6 +1,7 @@
 package io.annulus.http.server;
 
 import io.annulus.spi.health.ClassLoaders;
+import io.annulus.spi.text.EscapedLog;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -16,7 +17,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class Supervisor implements AutoCloseable {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Supervisor.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(Supervisor.class));
     private static final long RETRY_SECONDS = 5;
 
     private final Routes routes;

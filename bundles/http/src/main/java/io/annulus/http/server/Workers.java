@@ -1,6 +1,7 @@
 package io.annulus.http.server;
 
 import io.annulus.spi.health.ClassLoaders;
+import io.annulus.spi.text.EscapedLog;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.Executor;
@@ -23,7 +24,7 @@ final class Workers implements Executor, AutoCloseable {
 
     static final int THREADS = Routes.MAX_VIEWERS + Routes.MAX_GUARDED_REQUESTS + 16;
 
-    private static final Logger LOG = LoggerFactory.getLogger(Workers.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(Workers.class));
     private static final int MAX_QUEUED = 4096;
     private static final long GRACE_MILLIS = 500;
     private static final long CHECK_MILLIS = 100;

@@ -47,6 +47,7 @@ import io.annulus.spi.region.Links.Link;
 import io.annulus.spi.region.OtherRegions;
 import io.annulus.spi.region.RegionHost;
 import io.annulus.spi.ring.AgreedValues;
+import io.annulus.spi.text.EscapedLog;
 import io.annulus.spi.version.RecordFormat;
 import io.annulus.support.loop.Steps;
 import io.annulus.support.scan.Pacer;
@@ -62,7 +63,7 @@ import org.slf4j.LoggerFactory;
 
 /** All links of one node. It does nothing while its ring has none. Owned by the event loop, except for the snapshots. */
 public final class RegionNode {
-    private static final Logger LOG = LoggerFactory.getLogger(RegionNode.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(RegionNode.class));
     private static final long TICK_MILLIS = 200;
 
     private final RegionsEnvironment environment;

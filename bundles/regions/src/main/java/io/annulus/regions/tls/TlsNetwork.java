@@ -9,6 +9,7 @@ import io.annulus.regions.LinkNetwork;
 import io.annulus.spi.region.MessageFormat;
 import io.annulus.spi.region.RegionReply;
 import io.annulus.spi.region.RegionRequest;
+import io.annulus.spi.text.EscapedLog;
 import io.annulus.support.config.Values;
 import io.annulus.support.config.keys.RegionsKeys;
 import java.io.EOFException;
@@ -36,7 +37,7 @@ import org.slf4j.LoggerFactory;
 
 /** The connections of one node to other regions, and its listening socket if it is a gateway. Open and close it outside the event loop. */
 public final class TlsNetwork implements LinkNetwork, AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(TlsNetwork.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(TlsNetwork.class));
     private static final int MOST_CONNECTIONS = 2_048;
     private static final int CONNECT_MILLIS = 3_000;
     private static final int SWEEP_MILLIS = 500;

@@ -7,6 +7,7 @@ import io.annulus.api.runtime.Completion;
 import io.annulus.api.runtime.TimeSource;
 import io.annulus.spi.ring.CacheKeyspaces;
 import io.annulus.spi.ring.Definitions;
+import io.annulus.spi.text.EscapedLog;
 import io.annulus.support.loop.Completions;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +21,7 @@ import org.slf4j.LoggerFactory;
 
 /** Claims backups when they are due, watches them and records their results. Owned by the event loop, but for {@link #health}. */
 public final class BackupScheduler {
-    private static final Logger LOG = LoggerFactory.getLogger(BackupScheduler.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(BackupScheduler.class));
     private static final long LOOK_NANOS = 500_000_000L;
     private static final long VOTE_PAUSE_NANOS = 5_000_000_000L;
     private static final long LOST_MILLIS = 5_000;

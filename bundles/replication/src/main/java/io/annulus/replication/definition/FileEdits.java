@@ -6,6 +6,7 @@ import io.annulus.api.runtime.Completion;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.spi.ring.Amendment;
 import io.annulus.spi.ring.Definitions;
+import io.annulus.spi.text.EscapedLog;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +23,7 @@ record FileEdits(
         AgreedRetention retention,
         DefinitionChanges changes) {
 
-    private static final Logger LOG = LoggerFactory.getLogger(FileEdits.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(FileEdits.class));
 
     boolean exist() {
         return retention.isEdited() || !edited().isEmpty();

@@ -8,6 +8,7 @@ import io.annulus.replication.context.Retention.Periods;
 import io.annulus.spi.ring.AgreedValues;
 import io.annulus.spi.ring.Definitions;
 import io.annulus.spi.ring.Generation;
+import io.annulus.spi.text.EscapedLog;
 import io.annulus.support.config.HistoryCodec;
 import java.util.Map;
 import java.util.Optional;
@@ -29,7 +30,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class UsedDefinitions {
 
-    private static final Logger LOG = LoggerFactory.getLogger(UsedDefinitions.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(UsedDefinitions.class));
     private static final String NAME = "used-definitions";
     private static final String REUSED = "reused/";
     private static final int RETRY_MILLIS = 10_000;

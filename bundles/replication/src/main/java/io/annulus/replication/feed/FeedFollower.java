@@ -5,6 +5,7 @@ import io.annulus.api.feed.Changes;
 import io.annulus.api.feed.FeedCursor;
 import io.annulus.api.ring.Token;
 import io.annulus.replication.context.KeyspaceState;
+import io.annulus.spi.text.EscapedLog;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
@@ -14,7 +15,7 @@ import org.slf4j.LoggerFactory;
 
 /** Reads a change feed page by page for a listener, and drops recent repetitions. */
 public final class FeedFollower extends Listening {
-    private static final Logger LOG = LoggerFactory.getLogger(FeedFollower.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(FeedFollower.class));
     private static final int IDLE_MILLIS = 100;
     private static final int REMEMBERED_KEYS = 4_096;
 

@@ -14,6 +14,7 @@ import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Underway;
 import io.annulus.spi.health.ClassLoaders;
 import io.annulus.spi.ring.Generation;
+import io.annulus.spi.text.EscapedLog;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -30,7 +31,7 @@ abstract class Listening extends Underway implements Subscription {
 
     private static final long STALLED_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-    private static final Logger LOG = LoggerFactory.getLogger(Listening.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(Listening.class));
 
     final NodeContext node;
     final Subscriber subscriber;

@@ -11,6 +11,7 @@ import io.annulus.spi.region.HandedOver;
 import io.annulus.spi.ring.AgreedValues;
 import io.annulus.spi.ring.Definitions;
 import io.annulus.spi.ring.Leavers;
+import io.annulus.spi.text.EscapedLog;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -25,7 +26,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class LeaveReport {
 
-    private static final Logger LOG = LoggerFactory.getLogger(LeaveReport.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(LeaveReport.class));
     private static final long PATIENCE_NANOS = TimeUnit.MINUTES.toNanos(1);
     private static final Problem OVERDUE = Problem.degraded(
             "handover",

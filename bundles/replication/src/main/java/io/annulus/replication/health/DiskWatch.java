@@ -9,6 +9,7 @@ import io.annulus.api.storage.SystemStore;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Routes;
 import io.annulus.spi.membership.SlowDisk;
+import io.annulus.spi.text.EscapedLog;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +23,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class DiskWatch {
 
-    private static final Logger LOG = LoggerFactory.getLogger(DiskWatch.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(DiskWatch.class));
 
     private static final int TICK_MILLIS = 1_000;
     private static final int NOTICES_PER_TICK = 100;

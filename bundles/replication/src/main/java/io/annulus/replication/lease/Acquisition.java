@@ -13,6 +13,7 @@ import io.annulus.replication.client.StoreStage;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Underway;
 import io.annulus.replication.lease.LeaseRecord.Stored;
+import io.annulus.spi.text.EscapedLog;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -20,7 +21,7 @@ import org.slf4j.LoggerFactory;
 
 /** One call of {@link Leases#acquire}. Owned by the event loop. */
 final class Acquisition extends Underway {
-    private static final Logger LOG = LoggerFactory.getLogger(Acquisition.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(Acquisition.class));
     private static final int LOOKS = 8;
     private static final int MOST_BRIEF_MILLIS = 250;
 

@@ -11,6 +11,7 @@ import io.annulus.spi.consensus.LeaseBreaks;
 import io.annulus.spi.ring.AgreedValues;
 import io.annulus.spi.ring.BackupSeries;
 import io.annulus.spi.ring.EpochFloor;
+import io.annulus.spi.text.EscapedLog;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -21,7 +22,7 @@ import org.slf4j.LoggerFactory;
  * backup can list, and has the ring record a restore, which ends the leases of members. Owned by the event loop.
  */
 final class CopiedDirectory {
-    private static final Logger LOG = LoggerFactory.getLogger(CopiedDirectory.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(CopiedDirectory.class));
 
     /** A restored ring skips so many epochs and a random number of up to as many more, so that it meets no ring from after the backup. */
     private static final int SKIPPED_EPOCHS = 1_000;

@@ -9,6 +9,7 @@ import io.annulus.replication.client.StoreStage;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Underway;
 import io.annulus.replication.lease.LeaseRecord.Stored;
+import io.annulus.spi.text.EscapedLog;
 import io.annulus.support.loop.Completions;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -20,7 +21,7 @@ import org.slf4j.LoggerFactory;
 
 /** A lease on its holder's node. The methods of {@link Lease} may be called by any thread; all else belongs to the event loop. */
 final class HeldLease extends Underway implements Lease {
-    private static final Logger LOG = LoggerFactory.getLogger(HeldLease.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(HeldLease.class));
     private static final int RENEWALS = 3;
     private static final int RETRIES = 12;
     private static final int MOST_CALLS = 256;

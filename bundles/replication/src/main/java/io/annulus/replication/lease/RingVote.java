@@ -5,13 +5,14 @@ import io.annulus.api.ring.RingService;
 import io.annulus.api.runtime.Completion;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.spi.ring.AgreedValues;
+import io.annulus.spi.text.EscapedLog;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Proposes one change of the agreed values at a time. Callers propose again until the ring shows their change. Owned by the event loop. */
 final class RingVote {
-    private static final Logger LOG = LoggerFactory.getLogger(RingVote.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(RingVote.class));
     private static final int PAUSE_MILLIS = 100;
 
     private final NodeContext node;

@@ -5,6 +5,7 @@ import io.annulus.api.Lease;
 import io.annulus.api.Singleton;
 import io.annulus.replication.client.StoreStage;
 import io.annulus.replication.context.NodeContext;
+import io.annulus.spi.text.EscapedLog;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -14,7 +15,7 @@ import org.slf4j.LoggerFactory;
 
 /** Competes for a singleton's lease, and begins a {@link SingletonTerm} with each grant. Owned by the event loop, except for {@link #withdraw}. */
 final class SingletonRunner implements Candidacy {
-    private static final Logger LOG = LoggerFactory.getLogger(SingletonRunner.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(SingletonRunner.class));
     private static final long RETRY_MILLIS = 1_000;
 
     private final LeaseKey key;

@@ -3,6 +3,7 @@ package io.annulus.replication.lease;
 import io.annulus.api.Singleton;
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.spi.health.Callbacks;
+import io.annulus.spi.text.EscapedLog;
 import io.annulus.support.loop.MachineState;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -14,7 +15,7 @@ import org.slf4j.LoggerFactory;
  * {@link #begin} and {@link #runs} run on the event loop, which never waits for a monitor.
  */
 final class SingletonTerm {
-    private static final Logger LOG = LoggerFactory.getLogger(SingletonTerm.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(SingletonTerm.class));
 
     private enum State implements MachineState<State> {
         /** The singleton has not been called. */

@@ -7,6 +7,7 @@ import io.annulus.api.storage.SystemStore;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.spi.consensus.LeaseBreaks;
 import io.annulus.spi.ring.AgreedValues;
+import io.annulus.spi.text.EscapedLog;
 import java.nio.ByteBuffer;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToLongFunction;
@@ -21,7 +22,7 @@ import org.slf4j.LoggerFactory;
  * of the system store: a timestamp above those of all tokens seen, as a big-endian i64.
  */
 final class TokenReserve {
-    private static final Logger LOG = LoggerFactory.getLogger(TokenReserve.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(TokenReserve.class));
     private static final String AGREED = "leases/reserve";
     private static final String STORED = "lease-tokens";
 

@@ -8,6 +8,7 @@ import io.annulus.replication.KeyspaceDefinition;
 import io.annulus.replication.Replication;
 import io.annulus.spi.config.SettingsNotices;
 import io.annulus.spi.health.ClassLoaders;
+import io.annulus.spi.text.EscapedLog;
 import io.annulus.support.config.Values;
 import io.annulus.support.config.keys.KeyspaceKeys;
 import io.annulus.support.config.system.KarafValues;
@@ -42,7 +43,7 @@ import org.slf4j.LoggerFactory;
 @Capability(namespace = "osgi.service", attribute = "objectClass:List<String>=\"io.annulus.api.Keyspace\"")
 public final class KeyspaceComponent {
 
-    private static final Logger LOG = LoggerFactory.getLogger(KeyspaceComponent.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(KeyspaceComponent.class));
 
     private static final long WATCH_SECONDS = 2;
     private static final long RETRY_SECONDS = 10;

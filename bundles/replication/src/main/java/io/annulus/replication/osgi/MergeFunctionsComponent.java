@@ -2,6 +2,7 @@ package io.annulus.replication.osgi;
 
 import io.annulus.api.type.MergeFunction;
 import io.annulus.replication.Replication;
+import io.annulus.spi.text.EscapedLog;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -16,7 +17,8 @@ import org.slf4j.LoggerFactory;
         service = {})
 public final class MergeFunctionsComponent {
 
-    private static final Logger LOG = LoggerFactory.getLogger(MergeFunctionsComponent.class);
+    private static final Logger LOG =
+            EscapedLog.of(Logger.class, LoggerFactory.getLogger(MergeFunctionsComponent.class));
 
     private final Replication replication;
 

@@ -13,6 +13,7 @@ import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.NodeRuntime;
 import io.annulus.replication.Replication;
 import io.annulus.spi.health.ClassLoaders;
+import io.annulus.spi.text.EscapedLog;
 import io.annulus.support.config.Texts;
 import io.annulus.support.loop.LoopCall;
 import java.nio.charset.StandardCharsets;
@@ -38,7 +39,7 @@ import org.slf4j.LoggerFactory;
  */
 final class OfferedKeyspace {
 
-    private static final Logger LOG = LoggerFactory.getLogger(OfferedKeyspace.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(OfferedKeyspace.class));
     private static final long ACTIVATION_SECONDS = 10;
 
     private final BundleContext context;

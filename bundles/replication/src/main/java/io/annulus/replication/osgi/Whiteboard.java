@@ -2,6 +2,7 @@ package io.annulus.replication.osgi;
 
 import io.annulus.api.AnnulusException;
 import io.annulus.api.Keyspace;
+import io.annulus.spi.text.EscapedLog;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,7 +22,7 @@ import org.slf4j.LoggerFactory;
  * @param <S> the type of the services
  */
 final class Whiteboard<S> implements ServiceTrackerCustomizer<S, Whiteboard<S>.Tracked> {
-    private static final Logger LOG = LoggerFactory.getLogger(Whiteboard.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(Whiteboard.class));
 
     /** Opens and closes a bundle's handle of the keyspace. */
     interface Handles {

@@ -13,6 +13,7 @@ import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Retention;
 import io.annulus.spi.region.PurgedTime;
 import io.annulus.spi.repair.StaleCheck;
+import io.annulus.spi.text.EscapedLog;
 import io.annulus.spi.version.RecordFormat;
 import java.nio.ByteBuffer;
 import java.time.Instant;
@@ -30,7 +31,7 @@ import org.slf4j.LoggerFactory;
  * i64 the wall time of that return.
  */
 public final class DirectoryAge {
-    private static final Logger LOG = LoggerFactory.getLogger(DirectoryAge.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(DirectoryAge.class));
     private static final String ALIVE = "alive";
     private static final long NEVER = Long.MAX_VALUE;
 

@@ -12,6 +12,7 @@ import io.annulus.replication.fence.Intake;
 import io.annulus.replication.journal.ChangeLog;
 import io.annulus.spi.ring.AgreedValues;
 import io.annulus.spi.ring.Generation;
+import io.annulus.spi.text.EscapedLog;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -24,7 +25,7 @@ import org.slf4j.LoggerFactory;
 
 /** Keeps this node's tables at the generations that its ring names. Owned by the event loop, except for {@link #problems}. */
 public final class Generations {
-    private static final Logger LOG = LoggerFactory.getLogger(Generations.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(Generations.class));
     private static final int RETRY_MILLIS = 1_000;
 
     private final NodeContext node;

@@ -6,6 +6,7 @@ import io.annulus.api.runtime.NodeRuntime;
 import io.annulus.resp.RespServer;
 import io.annulus.spi.health.ClassLoaders;
 import io.annulus.spi.resp.ScriptEngine;
+import io.annulus.spi.text.EscapedLog;
 import io.annulus.support.config.Setting;
 import io.annulus.support.config.Values;
 import io.annulus.support.config.keys.RespKeys;
@@ -31,7 +32,7 @@ import org.slf4j.LoggerFactory;
         configurationPid = "annulus.resp",
         configurationPolicy = ConfigurationPolicy.OPTIONAL)
 public final class RespComponent extends NodePart {
-    private static final Logger LOG = LoggerFactory.getLogger(RespComponent.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(RespComponent.class));
 
     @Reference
     private NodeRuntime runtime;

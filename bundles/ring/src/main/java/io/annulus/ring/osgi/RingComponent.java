@@ -10,6 +10,7 @@ import io.annulus.api.runtime.NodeRuntime;
 import io.annulus.api.storage.StorageEngine;
 import io.annulus.ring.NodeRing;
 import io.annulus.ring.RingConfig;
+import io.annulus.spi.text.EscapedLog;
 import io.annulus.support.config.Values;
 import io.annulus.support.config.keys.InMemoryRules;
 import io.annulus.support.config.keys.RingKeys;
@@ -38,7 +39,7 @@ import org.slf4j.LoggerFactory;
 @Capability(namespace = "osgi.service", attribute = "objectClass:List<String>=\"io.annulus.api.ring.Topology\"")
 public final class RingComponent extends NodePart {
 
-    private static final Logger LOG = LoggerFactory.getLogger(RingComponent.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(RingComponent.class));
 
     @Reference
     private NodeSettings node;

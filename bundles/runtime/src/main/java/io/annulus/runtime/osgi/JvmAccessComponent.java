@@ -5,6 +5,7 @@ import io.annulus.runtime.PackageOpener;
 import io.annulus.runtime.system.CompiledApart;
 import io.annulus.runtime.system.RequiredModules;
 import io.annulus.runtime.system.RunningJvm;
+import io.annulus.spi.text.EscapedLog;
 import io.annulus.support.osgi.NodePart;
 import io.annulus.support.osgi.Resources;
 import java.util.Map;
@@ -25,7 +26,7 @@ import org.slf4j.LoggerFactory;
         attribute = "objectClass:List<String>=\"io.annulus.api.runtime.JvmAccess\"")
 public final class JvmAccessComponent extends NodePart {
 
-    private static final Logger LOG = LoggerFactory.getLogger(JvmAccessComponent.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(JvmAccessComponent.class));
 
     public JvmAccessComponent() {
         super("jvm");

@@ -6,6 +6,7 @@ import io.annulus.api.runtime.NodeRuntime;
 import io.annulus.spi.config.SettingsNotices;
 import io.annulus.spi.health.ClassLoaders;
 import io.annulus.spi.health.NotRunning;
+import io.annulus.spi.text.EscapedLog;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +39,7 @@ import org.slf4j.LoggerFactory;
         service = {})
 public final class Supervisor {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Supervisor.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(Supervisor.class));
     private static final long HEALTHY_MILLIS = 5_000;
     private static final long UNHEALTHY_MILLIS = 1_000;
     private static final long CHANGED_MILLIS = 50;

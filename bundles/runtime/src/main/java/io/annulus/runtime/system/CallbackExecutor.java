@@ -4,6 +4,7 @@ import io.annulus.api.admin.Problem;
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.Stage;
 import io.annulus.spi.health.Callbacks;
+import io.annulus.spi.text.EscapedLog;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,7 +28,7 @@ import org.slf4j.LoggerFactory;
  */
 final class CallbackExecutor implements AutoCloseable {
 
-    private static final Logger LOG = LoggerFactory.getLogger(CallbackExecutor.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(CallbackExecutor.class));
     private static final long STOP_LIMIT_MILLIS = 5_000;
     private static final long ABORT_LIMIT_MILLIS = 500;
 

@@ -1,5 +1,6 @@
 package io.annulus.runtime.system;
 
+import io.annulus.spi.text.EscapedLog;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -29,7 +30,7 @@ public final class CompiledApart {
     /** System property that turns the directive off with any value other than {@code true}. */
     public static final String SWITCH = "annulus.jit.directive";
 
-    private static final Logger LOG = LoggerFactory.getLogger(CompiledApart.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(CompiledApart.class));
     private static final String COMMANDS = "com.sun.management:type=DiagnosticCommand";
 
     /** Stands before the callers of a directive that the compiler has; its own default is one. */

@@ -1,6 +1,7 @@
 package io.annulus.runtime.system;
 
 import io.annulus.api.admin.Problem;
+import io.annulus.spi.text.EscapedLog;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -29,7 +30,7 @@ abstract class Lane {
     /** A thread that computes or reads a socket counts as blocked after this long; one that waits counts at once. */
     private static final long BUSY_MILLIS = 200;
 
-    private static final Logger LOG = LoggerFactory.getLogger(Lane.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(Lane.class));
 
     final String consumer;
     final NodeLoop loop;

@@ -2,6 +2,7 @@ package io.annulus.runtime.system;
 
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.spi.health.LoopFault;
+import io.annulus.spi.text.EscapedLog;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -16,7 +17,7 @@ final class LoopMonitor {
     /** A loop that has been in one task this long, or has overslept by this much, is stuck. */
     static final long STUCK_MILLIS = 5_000;
 
-    private static final Logger LOG = LoggerFactory.getLogger(LoopMonitor.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(LoopMonitor.class));
 
     private final Thread thread;
     private final List<Consumer<LoopFault>> listeners = new CopyOnWriteArrayList<>();

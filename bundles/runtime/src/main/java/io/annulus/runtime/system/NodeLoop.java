@@ -9,6 +9,7 @@ import io.annulus.runtime.ReportLimit;
 import io.annulus.runtime.TimerWheel;
 import io.annulus.spi.health.LoopFault;
 import io.annulus.spi.loop.Budget;
+import io.annulus.spi.text.EscapedLog;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +39,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class NodeLoop implements EventLoop, AutoCloseable {
 
-    private static final Logger LOG = LoggerFactory.getLogger(NodeLoop.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(NodeLoop.class));
 
     /** Most tasks of one source in one turn. */
     static final int BATCH = 256;

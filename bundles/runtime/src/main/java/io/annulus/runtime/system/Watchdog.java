@@ -1,6 +1,7 @@
 package io.annulus.runtime.system;
 
 import io.annulus.runtime.ReportLimit;
+import io.annulus.spi.text.EscapedLog;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -19,7 +20,7 @@ import org.slf4j.LoggerFactory;
  */
 final class Watchdog implements AutoCloseable {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Watchdog.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(Watchdog.class));
     private static final long PERIOD_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
     private static final long LONGEST_STEP_MILLIS = 250;
     private static final long RESTING_PERIOD_NANOS = TimeUnit.MILLISECONDS.toNanos(LONGEST_STEP_MILLIS);

@@ -1,6 +1,6 @@
 package io.annulus.shell.osgi;
 
-import io.annulus.shell.TerminalStream;
+import io.annulus.spi.text.ControlCharacters;
 import java.util.List;
 import java.util.Map;
 import org.apache.karaf.shell.api.action.lifecycle.Reference;
@@ -29,7 +29,13 @@ abstract class NameCompleter implements Completer {
     public final void completeCandidates(Session session, CommandLine line, List<Candidate> candidates) {
         names(session, line)
                 .forEach((name, words) -> candidates.add(new Candidate(
-                        name, TerminalStream.escape(name), null, TerminalStream.escape(words), null, null, true)));
+                        name,
+                        ControlCharacters.escape(name),
+                        null,
+                        ControlCharacters.escape(words),
+                        null,
+                        null,
+                        true)));
     }
 
     private Map<String, String> names(Session session, CommandLine line) {

@@ -2,7 +2,7 @@ package io.annulus.shell.osgi;
 
 import io.annulus.shell.CommandException;
 import io.annulus.shell.Node;
-import io.annulus.shell.TerminalStream;
+import io.annulus.spi.text.ControlCharacters;
 import java.io.PrintStream;
 import java.util.List;
 import org.apache.karaf.shell.api.action.Action;
@@ -55,7 +55,7 @@ public abstract class NodeAction implements Action {
     /** Karaf prints the message on the console even if the command's output is redirected, so it is always escaped. */
     private static Exception escaped(Exception failure) {
         String message = String.valueOf(failure.getMessage());
-        String escaped = TerminalStream.escape(message);
+        String escaped = ControlCharacters.escape(message);
         return escaped.equals(message) ? failure : new CommandException(escaped, failure);
     }
 

@@ -4,6 +4,7 @@ import io.annulus.api.runtime.SettingsCheck;
 import io.annulus.shell.setting.Change;
 import io.annulus.shell.setting.Settings;
 import io.annulus.spi.health.ClassLoaders;
+import io.annulus.spi.text.EscapedLog;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Collections;
@@ -38,7 +39,7 @@ import org.slf4j.LoggerFactory;
 @Component(immediate = true, service = Settings.class)
 public final class SettingsComponent implements Settings {
 
-    private static final Logger LOG = LoggerFactory.getLogger(SettingsComponent.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(SettingsComponent.class));
     private static final String FACTORY = "annulus.keyspace";
     private static final long RETRY_MILLIS = 60_000;
 

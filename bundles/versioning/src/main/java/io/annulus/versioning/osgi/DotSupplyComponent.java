@@ -5,6 +5,7 @@ import io.annulus.api.runtime.NodeRuntime;
 import io.annulus.api.runtime.Waits;
 import io.annulus.api.storage.StorageEngine;
 import io.annulus.api.version.DotSupply;
+import io.annulus.spi.text.EscapedLog;
 import io.annulus.support.osgi.NodePart;
 import io.annulus.support.osgi.Resources;
 import io.annulus.versioning.DotSource;
@@ -28,7 +29,7 @@ import org.slf4j.LoggerFactory;
 @Capability(namespace = "osgi.service", attribute = "objectClass:List<String>=\"io.annulus.api.version.DotSupply\"")
 public final class DotSupplyComponent extends NodePart {
 
-    private static final Logger LOG = LoggerFactory.getLogger(DotSupplyComponent.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(DotSupplyComponent.class));
     private static final long START_LIMIT_SECONDS = 30;
 
     @Reference

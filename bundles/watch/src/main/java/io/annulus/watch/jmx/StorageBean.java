@@ -5,6 +5,7 @@ import io.annulus.api.storage.Snapshot;
 import io.annulus.api.storage.StorageEngine;
 import io.annulus.api.storage.StorageFigures;
 import io.annulus.api.storage.TableFigures;
+import io.annulus.spi.text.EscapedLog;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -15,7 +16,7 @@ import org.slf4j.LoggerFactory;
 /** The storage of the node. */
 public final class StorageBean implements StorageMXBean {
 
-    private static final Logger LOG = LoggerFactory.getLogger(StorageBean.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(StorageBean.class));
     private static final long PATIENCE_MILLIS = 30_000;
 
     private final StorageEngine storage;

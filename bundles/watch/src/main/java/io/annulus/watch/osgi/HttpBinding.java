@@ -1,5 +1,6 @@
 package io.annulus.watch.osgi;
 
+import io.annulus.spi.text.EscapedLog;
 import io.annulus.watch.HttpAddress;
 import java.io.IOException;
 import java.util.Dictionary;
@@ -34,7 +35,7 @@ import org.slf4j.LoggerFactory;
         configurationPid = {"annulus.node", "annulus.transport"})
 public final class HttpBinding implements ConfigurationPlugin {
 
-    private static final Logger LOG = LoggerFactory.getLogger(HttpBinding.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(HttpBinding.class));
     private static final String ENABLED = "annulus.http.follow.node";
     private static final String PAX_WEB = "org.ops4j.pax.web";
     private static final String ADDRESSES = PAX_WEB + ".listening.addresses";

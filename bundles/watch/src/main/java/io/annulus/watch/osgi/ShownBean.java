@@ -1,5 +1,6 @@
 package io.annulus.watch.osgi;
 
+import io.annulus.spi.text.EscapedLog;
 import io.annulus.support.access.User;
 import java.lang.management.ManagementFactory;
 import javax.management.JMException;
@@ -13,7 +14,7 @@ import org.slf4j.LoggerFactory;
 /** Something that JMX shows until it is closed. */
 record ShownBean(String name) implements AutoCloseable {
 
-    private static final Logger LOG = LoggerFactory.getLogger(ShownBean.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(ShownBean.class));
 
     /**
      * Shows it, in the domain of all our names. A node that JMX does not show is no worse for its clients.

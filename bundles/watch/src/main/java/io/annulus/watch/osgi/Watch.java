@@ -4,6 +4,7 @@ import io.annulus.api.Annulus;
 import io.annulus.api.watch.NodeEvent;
 import io.annulus.api.watch.NodeWatch;
 import io.annulus.spi.health.ClassLoaders;
+import io.annulus.spi.text.EscapedLog;
 import io.annulus.watch.Events;
 import io.annulus.watch.Health;
 import io.annulus.watch.Sight;
@@ -33,7 +34,7 @@ public final class Watch implements NodeWatch {
     /** What the topics of all events begin with. */
     static final String TOPICS = "io/annulus/";
 
-    private static final Logger LOG = LoggerFactory.getLogger(Watch.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(Watch.class));
     private static final long LOOK_MILLIS = 1_000;
 
     private final LocalNode node;

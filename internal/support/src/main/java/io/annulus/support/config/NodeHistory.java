@@ -3,6 +3,7 @@ package io.annulus.support.config;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.runtime.EventLoop;
 import io.annulus.api.storage.SystemStore;
+import io.annulus.spi.text.EscapedLog;
 import io.annulus.support.config.keys.NodeKeys;
 import io.annulus.support.config.keys.TransportKeys;
 import java.util.Map;
@@ -14,7 +15,7 @@ import org.slf4j.LoggerFactory;
 /** The {@link History} of a node, in its system store. A node counts as existing once it has stored a ring. */
 public final class NodeHistory {
 
-    private static final Logger LOG = LoggerFactory.getLogger(NodeHistory.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(NodeHistory.class));
     private static final String NAME = "settings";
     private static final String RING = "ring";
 

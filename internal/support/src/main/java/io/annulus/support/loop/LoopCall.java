@@ -2,6 +2,7 @@ package io.annulus.support.loop;
 
 import io.annulus.api.runtime.EventLoop;
 import io.annulus.api.runtime.Waits;
+import io.annulus.spi.text.EscapedLog;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -13,7 +14,7 @@ import org.slf4j.LoggerFactory;
 /** Waits for work of the event loop. Any thread but the loop; an interrupt ends no wait, and stays set. */
 public final class LoopCall {
 
-    private static final Logger LOG = LoggerFactory.getLogger(LoopCall.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(LoopCall.class));
 
     /** How long the loop may take. A wait ends earlier if the loop has died. */
     public static final int LIMIT_MILLIS = 30_000;

@@ -3,6 +3,7 @@ package io.annulus.support.osgi;
 import io.annulus.api.runtime.Waits;
 import io.annulus.spi.health.ClassLoaders;
 import io.annulus.spi.health.NotRunning;
+import io.annulus.spi.text.EscapedLog;
 import io.annulus.support.loop.Backoff;
 import java.io.IOException;
 import java.util.Objects;
@@ -18,7 +19,7 @@ import org.slf4j.LoggerFactory;
 /** A part under one configuration: opens it until that succeeds, and closes it. Its thread ends once the part is open. Any thread. */
 final class PartRun {
 
-    private static final Logger LOG = LoggerFactory.getLogger(PartRun.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(PartRun.class));
     private static final Backoff PAUSE = new Backoff(1_000, 30_000);
     private static final long STOP_MILLIS = 60_000;
 

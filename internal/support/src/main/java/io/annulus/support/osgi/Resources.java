@@ -1,6 +1,7 @@
 package io.annulus.support.osgi;
 
 import io.annulus.api.runtime.EventLoop;
+import io.annulus.spi.text.EscapedLog;
 import io.annulus.support.loop.LoopCall;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -23,7 +24,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class Resources implements AutoCloseable {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Resources.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(Resources.class));
 
     private final BundleContext context;
     private final long loopMillis;

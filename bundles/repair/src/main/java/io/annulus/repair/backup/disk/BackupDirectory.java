@@ -3,6 +3,7 @@ package io.annulus.repair.backup.disk;
 import io.annulus.api.backup.Backup;
 import io.annulus.api.backup.BackupFolder;
 import io.annulus.repair.backup.Claim;
+import io.annulus.spi.text.EscapedLog;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
@@ -25,7 +26,7 @@ import org.slf4j.LoggerFactory;
 
 /** A directory of backups, which other nodes, other clusters and foreign files may share. */
 record BackupDirectory(Path path) {
-    private static final Logger LOG = LoggerFactory.getLogger(BackupDirectory.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(BackupDirectory.class));
     private static final String PARTIAL = ".partial";
     private static final String DELETED = ".deleted";
     private static final Pattern FOLDER = Pattern.compile(

@@ -16,6 +16,7 @@ import io.annulus.repair.backup.BackupScheduler;
 import io.annulus.repair.backup.Claim;
 import io.annulus.spi.backup.RestoreMark;
 import io.annulus.spi.ring.BackupSeries;
+import io.annulus.spi.text.EscapedLog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,7 +33,7 @@ import org.slf4j.LoggerFactory;
 
 /** The backups of one node, in Karaf and embedded. {@link #start}, {@link #shareWork} and {@link #close} run on the event loop, and all else on other threads. */
 public final class NodeBackups implements Backups {
-    private static final Logger LOG = LoggerFactory.getLogger(NodeBackups.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(NodeBackups.class));
     private static final long STOP_MILLIS = 10_000;
 
     private final BlockingNode node;

@@ -11,6 +11,7 @@ import io.annulus.api.transfer.Progress;
 import io.annulus.spi.backup.BackupSource;
 import io.annulus.spi.backup.ExportEnd;
 import io.annulus.spi.backup.ReceivedDeletes;
+import io.annulus.spi.text.EscapedLog;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.nio.channels.Channels;
@@ -32,7 +33,7 @@ import org.slf4j.LoggerFactory;
 final class SliceExport {
     static final String CONSUMER = "backups";
 
-    private static final Logger LOG = LoggerFactory.getLogger(SliceExport.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(SliceExport.class));
     private static final int BUFFER_BYTES = 1 << 16;
 
     /** On the data disk, one large sync at the end would stall the commit log. */

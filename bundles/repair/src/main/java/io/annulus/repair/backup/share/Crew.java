@@ -5,6 +5,7 @@ import io.annulus.api.cluster.NodeId;
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.Sender;
 import io.annulus.spi.backup.BackupMessage;
+import io.annulus.spi.text.EscapedLog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +20,7 @@ import org.slf4j.LoggerFactory;
 
 /** The leader's side of one shared job. Its own threads ask it for their next {@link Turn}. Owned by the event loop. */
 public final class Crew {
-    private static final Logger LOG = LoggerFactory.getLogger(Crew.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(Crew.class));
     private static final long TICK_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /** Nodes get so many ticks to offer their help before the work begins. Later ones are asked now and then. */

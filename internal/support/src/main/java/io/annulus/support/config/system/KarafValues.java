@@ -2,6 +2,7 @@ package io.annulus.support.config.system;
 
 import io.annulus.api.storage.SystemStore;
 import io.annulus.spi.config.SettingsNotices;
+import io.annulus.spi.text.EscapedLog;
 import io.annulus.support.config.ConfigFile;
 import io.annulus.support.config.Environment;
 import io.annulus.support.config.NodeHistory;
@@ -25,7 +26,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class KarafValues {
 
-    private static final Logger LOG = LoggerFactory.getLogger(KarafValues.class);
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(KarafValues.class));
     private static final String FILE = "felix.fileinstall.filename";
 
     private static final Environment ENVIRONMENT = new Environment(DiskFiles::variable);
