@@ -710,6 +710,7 @@
                 <exclude>io/annulus/storage/disk/**</exclude>
                 <exclude>io/annulus/repair/backup/disk/**</exclude>
                 <exclude>io/annulus/support/path/**</exclude>
+                <exclude>io/annulus/support/volume/**</exclude>
                 <exclude>io/annulus/transport/aeron/**</exclude>
                 <exclude>io/annulus/regions/tls/**</exclude>
                 <exclude>io/annulus/resp/**</exclude>

@@ -177,9 +177,18 @@ public record AnnulusConfig(
      */
     public AnnulusConfig withFiles(Path fileOrDirectory) {
         List<ConfigFile> files = DiskFiles.readAll(fileOrDirectory);
-        AnnulusConfig loaded = changed(configuration -> configuration.with(files));
+        AnnulusConfig loaded = with(extras().with(extras().source().withFiles(fileOrDirectory)))
+                .changed(configuration -> configuration.with(files));
         Path key = fileOrDirectory.resolve(KEY_FILE);
         return loaded.clusterKey.isEmpty() && Files.exists(key) ? loaded.withClusterKey(key) : loaded;
+    }
+
+    /**
+     * Names the application, for a program that takes {@code data.directory} from its own settings. If that key is not set, the node then
+     * refuses the directory of {@link #in} while the application has its data in another one.
+     */
+    public AnnulusConfig withApplication(String name) {
+        return with(extras().with(extras().source().withApplication(Objects.requireNonNull(name, "name"))));
     }
 
     /**
@@ -190,13 +199,15 @@ public record AnnulusConfig(
     public AnnulusConfig withMergeFunction(MergeFunction function) {
         MergeLaws.check(function);
         Extended.Extras now = extras();
-        return with(new Extended.Extras(now.configuration(), plus(now.mergeFunctions(), function), now.listeners()));
+        return with(new Extended.Extras(
+                now.configuration(), plus(now.mergeFunctions(), function), now.listeners(), now.source()));
     }
 
     /** Registers a listener for writes through this node that a last-write-wins keyspace discards. */
     public AnnulusConfig withDiscardListener(DiscardListener listener) {
         Extended.Extras now = extras();
-        return with(new Extended.Extras(now.configuration(), now.mergeFunctions(), plus(now.listeners(), listener)));
+        return with(new Extended.Extras(
+                now.configuration(), now.mergeFunctions(), plus(now.listeners(), listener), now.source()));
     }
 
     private static <T> List<T> plus(List<T> list, T element) {
@@ -275,6 +286,6 @@ public record AnnulusConfig(
     }
 
     private List<?> parts() {
-        return List.of(node, clusterKey, keyspaces, limits, extras());
+        return List.of(node, clusterKey, keyspaces, limits, extras().with(SettingsSource.NONE));
     }
 }

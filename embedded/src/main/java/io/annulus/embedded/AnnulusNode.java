@@ -47,7 +47,6 @@ import io.annulus.runtime.system.SystemRuntime;
 import io.annulus.spi.text.EscapedLog;
 import io.annulus.storage.disk.DiskNames;
 import io.annulus.storage.disk.DiskStorage;
-import io.annulus.storage.disk.DiskStorageConfig;
 import io.annulus.storage.disk.StorageCode;
 import io.annulus.support.config.ConfigFile;
 import io.annulus.support.config.Configuration;
@@ -62,7 +61,6 @@ import io.annulus.support.config.keys.RegionsKeys;
 import io.annulus.support.config.keys.RepairKeys;
 import io.annulus.support.config.keys.ReplicationKeys;
 import io.annulus.support.config.keys.RingKeys;
-import io.annulus.support.config.keys.StorageKeys;
 import io.annulus.support.config.keys.TransportKeys;
 import io.annulus.support.loop.LoopCall;
 import io.annulus.transport.NodeIdentity;
@@ -226,12 +224,7 @@ public final class AnnulusNode implements AutoCloseable {
 
     private void wire(AnnulusConfig config, Optional<Keyring> keyring) throws IOException {
         NodeSettings settings = identity();
-        DiskStorageConfig disk = config.limits().storage(keys.values(StorageKeys.FILE), settings.dataDirectory());
-        LOG.info(
-                "Storage uses read.threads = {} and compaction.threads = {}.",
-                disk.readThreads(),
-                disk.compaction().threads());
-        DiskStorage storage = DiskStorage.open(disk, settings.node(), runtime.loop());
+        DiskStorage storage = RememberedStorage.open(config, keys, settings, runtime.loop());
         parts.push(storage);
         History history = NodeHistory.read(storage.system()::read);
         Values transport = history.keep(keys.values(TransportKeys.FILE), TransportKeys.CLUSTER_NAME);

@@ -61,10 +61,14 @@ final class Components {
                 .normalize();
         Values transport = changed.values(TransportKeys.FILE);
         List<KeyspaceSettings> keyspaces = KeyspaceValues.settings(all);
+        Extended.Extras extras = config.extras().with(all);
+        if (changed.values(NodeKeys.FILE).isSet(NodeKeys.DATA_DIRECTORY)) {
+            extras = extras.with(extras.source().namingDirectory());
+        }
         return new AnnulusConfig(
                 NodeSettingsParser.configured(node, directory),
                 transport.get(TransportKeys.KEY_FILE).or(config::clusterKey),
-                new Extended(keyspaces, Extended.extrasOf(config.keyspaces()).with(all)),
+                new Extended(keyspaces, extras),
                 config.limits().with(changed));
     }
 }

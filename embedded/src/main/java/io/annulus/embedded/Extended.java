@@ -14,12 +14,20 @@ import java.util.List;
 final class Extended extends AbstractList<KeyspaceSettings> {
 
     /** What the components cannot hold. */
-    record Extras(Configuration configuration, List<MergeFunction> mergeFunctions, List<DiscardListener> listeners) {
+    record Extras(
+            Configuration configuration,
+            List<MergeFunction> mergeFunctions,
+            List<DiscardListener> listeners,
+            SettingsSource source) {
 
-        static final Extras NONE = new Extras(Configuration.EMPTY, List.of(), List.of());
+        static final Extras NONE = new Extras(Configuration.EMPTY, List.of(), List.of(), SettingsSource.NONE);
 
         Extras with(Configuration other) {
-            return new Extras(other, mergeFunctions, listeners);
+            return new Extras(other, mergeFunctions, listeners, source);
+        }
+
+        Extras with(SettingsSource other) {
+            return new Extras(configuration, mergeFunctions, listeners, other);
         }
     }
 

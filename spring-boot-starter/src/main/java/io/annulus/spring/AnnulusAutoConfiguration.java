@@ -11,12 +11,14 @@ import io.annulus.embedded.AnnulusNode;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.util.UUID;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.BeanFactoryInitializer;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.cache.autoconfigure.CacheManagerCustomizer;
@@ -58,12 +60,16 @@ public final class AnnulusAutoConfiguration {
     @ConditionalOnMissingBean
     AnnulusConfig annulusConfig(
             Environment environment,
+            BeanFactory beans,
             ObjectProvider<MergeFunction> functions,
             ObjectProvider<DiscardListener> listeners) {
         AnnulusConfigBuilder config = NodeProperties.read(environment).toBuilder();
         functions.forEach(config::mergeFunction);
         listeners.forEach(config::discardListener);
-        return config.build();
+        // Unlike spring.application.name, the package outlasts the loss of the properties.
+        return AutoConfigurationPackages.has(beans) && !TestContexts.isStartingOne()
+                ? config.build().withApplication(String.join(", ", AutoConfigurationPackages.get(beans)))
+                : config.build();
     }
 
     @Bean

@@ -54,6 +54,8 @@ final class StrayFileReport implements StrayFiles {
         addForeign(root, "", found);
         // The command client of an embedded node.
         found.remove("kv.jar");
+        // The note of where the node's backups are.
+        found.remove("backup-volume");
         return found.stream().limit(MOST_LISTED).toList();
     }
 

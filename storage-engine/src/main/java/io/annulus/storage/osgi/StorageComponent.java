@@ -10,13 +10,16 @@ import io.annulus.storage.disk.DiskNames;
 import io.annulus.storage.disk.DiskStorage;
 import io.annulus.storage.disk.DiskStorageConfig;
 import io.annulus.storage.disk.MemoryStorage;
+import io.annulus.storage.disk.StoreMemory;
 import io.annulus.support.config.NodeHistory;
 import io.annulus.support.config.Values;
 import io.annulus.support.config.keys.NodeKeys;
+import io.annulus.support.config.keys.RingKeys;
 import io.annulus.support.config.keys.StorageKeys;
 import io.annulus.support.config.system.KarafValues;
 import io.annulus.support.osgi.NodePart;
 import io.annulus.support.osgi.Resources;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import org.osgi.annotation.bundle.Capability;
@@ -68,7 +71,12 @@ public final class StorageComponent extends NodePart {
                             .engine());
             return;
         }
-        DiskStorage storage = resources.add(openDirectory(values));
+        StoreMemory memory = StoreMemory.of(
+                node.dataDirectory(),
+                Optional.ofNullable(resources.context().getProperty("karaf.etc"))
+                        .map(Path::of));
+        DiskStorage storage = resources.add(openDirectory(values, memory));
+        memory.record();
         storage.expireBy(runtime.loop(), runtime.clock());
         resources.offer(StrayFiles.class, storage);
         resources.offer(StorageEngine.class, storage);
@@ -82,8 +90,11 @@ public final class StorageComponent extends NodePart {
         }
     }
 
-    private DiskStorage openDirectory(Values values) {
+    private DiskStorage openDirectory(Values values, StoreMemory memory) {
         try {
+            if (RingKeys.isLasting(KarafValues.ofFile(RingKeys.FILE), node.weight())) {
+                memory.require();
+            }
             NodeHistory.admit(values, name -> new DiskNames().systemValue(node.dataDirectory(), name));
             DiskStorageConfig config = DiskStorageConfig.of(values, node.dataDirectory());
             return DiskStorage.open(config, node.node(), runtime.loop());

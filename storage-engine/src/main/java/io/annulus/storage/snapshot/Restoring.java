@@ -22,7 +22,7 @@ public final class Restoring {
      * Name of the file: u8 {@link #LATEST} when no newer state of the store is to be waited for, {@link #BEGUN} when the store was cleared for
      * it, or the sum of those that apply; then the name of the snapshot.
      */
-    static final String FILE = "restore";
+    public static final String FILE = "restore";
 
     private static final int LATEST = 1;
     private static final int BEGUN = 2;

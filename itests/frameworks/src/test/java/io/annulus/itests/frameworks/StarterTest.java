@@ -110,6 +110,20 @@ class StarterTest {
     }
 
     @Test
+    void anApplicationThatLostItsPropertiesDoesNotStartEmpty(@TempDir Path data) {
+        new SpringApplicationBuilder(Shop.class)
+                .run("--annulus.node.data-directory=" + data, "--annulus.node.port=" + Ports.free())
+                .close();
+
+        RuntimeException refusal = assertThrows(RuntimeException.class, () -> new SpringApplicationBuilder(Shop.class)
+                .run("--annulus.node.port=" + Ports.free())
+                .close());
+
+        String message = NestedExceptionUtils.getMostSpecificCause(refusal).getMessage();
+        assertTrue(message.contains("To start without that data on purpose"), message);
+    }
+
+    @Test
     void realNodeServesAndOutlastsTheBeans(@TempDir Path data) throws Exception {
         AtomicReference<Price> paid = new AtomicReference<>();
         Price price;

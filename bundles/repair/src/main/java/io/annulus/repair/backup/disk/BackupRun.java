@@ -89,6 +89,7 @@ final class BackupRun {
     }
 
     private Manifest take() throws IOException, InterruptedException {
+        BackupVolume.of(directory, node.parts()).require();
         checkSeries();
         DataDisk.requireOutside(node.parts().settings().dataDirectory(), directory.path());
         List<Path> continued = directory.continuedBy(job.claim());
@@ -112,6 +113,7 @@ final class BackupRun {
         job.check();
         checkSeries();
         BackupFolder taken = directory.publish(folder, manifest);
+        BackupVolume.of(directory, node.parts()).record();
         directory.prune(job.claim(), retention(), List.of()).stream()
                 .findFirst()
                 .ifPresent(

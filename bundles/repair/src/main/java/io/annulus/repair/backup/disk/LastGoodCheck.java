@@ -89,6 +89,9 @@ final class LastGoodCheck {
             seen = isThere ? Optional.of(good) : seen;
             missing = Optional.of(new Missing(good, directory.path() + " lacks " + good.name() + ", or a file of it."))
                     .filter(any -> isExpected && !isThere);
+            if (isThere) {
+                BackupVolume.of(directory, node.parts()).record();
+            }
         } catch (IOException e) {
             missing = Optional.of(new Missing(good, BackupDirectory.reason(e))).filter(any -> isExpected);
         } finally {

@@ -4,6 +4,7 @@ import io.annulus.support.config.Schema;
 import io.annulus.support.config.Setting;
 import io.annulus.support.config.Types;
 import io.annulus.support.config.Unit;
+import io.annulus.support.config.Values;
 
 /** The keys of {@code annulus.ring.cfg}. */
 public final class RingKeys {
@@ -63,4 +64,9 @@ public final class RingKeys {
             "Maximum time that the stop of this disposable node waits for the handover of its data.");
 
     private RingKeys() {}
+
+    /** Whether a node needs its data directory at the next start, unlike a disposable member or a client. */
+    public static boolean isLasting(Values ring, int weight) {
+        return weight > 0 && ring.get(DISPOSABLE_MEMBERS) == 0;
+    }
 }

@@ -83,6 +83,15 @@ public final class KarafValues {
         return inEffect(schema, file, properties);
     }
 
+    /** The values of a file that belongs to another component. Neither validates nor logs. */
+    public static Values ofFile(Schema schema) {
+        ConfigFile file = path(schema, Map.of())
+                .filter(Files::isReadable)
+                .map(DiskFiles::read)
+                .orElse(ConfigFile.missing(schema.pid()));
+        return inEffect(schema, file, file.properties());
+    }
+
     private static Values inEffect(Schema schema, ConfigFile file, Map<String, ?> properties) {
         return ENVIRONMENT.apply(schema, String.valueOf(properties.get("service.pid")), file, properties);
     }
