@@ -68,7 +68,11 @@ public record ConfigFile(String name, Map<String, Entry> entries, List<String> e
             readLines(name, text.lines().toList(), entries, errors);
         }
         Variables replacing = new Variables(Map.copyOf(entries), variables);
-        entries.replaceAll((key, entry) -> replacing.in(key, entry));
+        try {
+            entries.replaceAll(replacing::in);
+        } catch (IllegalArgumentException e) {
+            return refused(name, e.getMessage());
+        }
         return new ConfigFile(name, Collections.unmodifiableMap(entries), List.copyOf(errors));
     }
 

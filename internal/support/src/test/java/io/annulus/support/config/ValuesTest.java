@@ -187,6 +187,19 @@ class ValuesTest {
         assertTrue(read(NodeKeys.FILE, "#".repeat(300_000)).errors().get(0).contains("larger than 256 KiB"));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"${long}", "${${long}}"})
+    void variablesAreLimitedInTheirSum(String use) {
+        StringBuilder text = new StringBuilder("long = " + "x".repeat(100_000));
+        for (int i = 0; i < 20; i++) {
+            text.append("\nkey").append(i).append(" = ").append(use);
+        }
+
+        assertEquals(
+                List.of("annulus.node.cfg: the variables expand to more than 256 KiB. Use fewer or shorter ones."),
+                read(NodeKeys.FILE, text.toString()).errors());
+    }
+
     @Test
     void aLaterFileKeepsTheDoubtsOfAnEarlierOne() {
         Configuration both = Configuration.EMPTY.with(Stream.of("seed = a,b", "rack = r2")
