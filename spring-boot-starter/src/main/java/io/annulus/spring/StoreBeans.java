@@ -15,7 +15,6 @@ import org.springframework.core.ResolvableType;
 import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotationMetadata;
 import org.springframework.util.ClassUtils;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Defines the bean {@code NAMEKeyspace} for each configured keyspace, and a bean for each configured map. */
 final class StoreBeans implements ImportBeanDefinitionRegistrar {
@@ -89,9 +88,6 @@ final class StoreBeans implements ImportBeanDefinitionRegistrar {
 
     /** The application's own mapper is not used, because a change of its web format would change the stored one. */
     private static <T> Codec<?> codec(Class<T> type) {
-        return CODECS.containsKey(type)
-                ? CODECS.get(type)
-                : Codec.<T>of(JsonMapper.shared()::writeValueAsBytes, bytes -> JsonMapper.shared()
-                        .readValue(bytes, type));
+        return CODECS.containsKey(type) ? CODECS.get(type) : new JsonValues().codec(type);
     }
 }

@@ -17,7 +17,7 @@ public final class JsonCodec {
 
     /**
      * A codec for a class. Times are ISO text and maps are sorted by key. Unknown fields are ignored, so that nodes can run different versions of the
-     * class. Keep the codec, because making one is slow.
+     * class. A value that would not be read back with all its fields is refused. Keep the codec, because making one is slow.
      */
     public static <T> Codec<T> of(Class<T> type) {
         // A shared mapper would keep the classes of uninstalled bundles.
@@ -33,22 +33,26 @@ public final class JsonCodec {
                         SerializationFeature.WRITE_DURATIONS_AS_TIMESTAMPS)
                 .enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS, SerializationFeature.WRITE_DATES_WITH_ZONE_ID)
                 .build();
-        return new Mapped<>(mapper, mapper.constructType(type));
+        return new Mapped<>(mapper, mapper.constructType(type), Optional.of(new ReadBack(mapper)));
     }
 
-    /** A codec with your own mapper, for any type such as a {@code List<Order>}. */
+    /** A codec with your own mapper, for any type such as a {@code List<Order>}. It stores whatever that mapper writes. */
     public static <T> Codec<T> of(ObjectMapper mapper, JavaType type) {
-        return new Mapped<>(mapper, type);
+        return new Mapped<>(mapper, type, Optional.empty());
     }
 
-    private record Mapped<T>(ObjectMapper mapper, JavaType type) implements Codec<T> {
+    private record Mapped<T>(ObjectMapper mapper, JavaType type, Optional<ReadBack> readBack) implements Codec<T> {
         @Override
         public byte[] encode(T value) {
             try {
-                return mapper.writerFor(type).writeValueAsBytes(value);
+                byte[] bytes = mapper.writerFor(type).writeValueAsBytes(value);
+                if (readBack.isPresent()) {
+                    readBack.get().requireSame(value, mapper.readValue(bytes, type));
+                }
+                return bytes;
             } catch (IOException e) {
                 throw new IllegalArgumentException(
-                        "A " + type.toCanonical() + " cannot be written as JSON: " + e.getMessage(), e);
+                        "A " + type.toCanonical() + " cannot be written as JSON and read again: " + e.getMessage(), e);
             }
         }
 

@@ -9,8 +9,10 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZonedDateTime;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -46,6 +48,58 @@ class JsonCodecTest {
                 .getMessage();
 
         assertTrue(message.contains("Order"), message);
+    }
+
+    static class Account {
+        public Set<Integer> tags = new HashSet<>(1024);
+        public Object limit = 5L;
+        private transient int cached = 1;
+        private int balance;
+
+        public int getDoubled() {
+            return 2 * cached;
+        }
+    }
+
+    static final class Savings extends Account {
+        public int rate = 3;
+    }
+
+    static final class Unreadable {
+        public final int id;
+
+        Unreadable(int id, int unused) {
+            this.id = id + unused;
+        }
+    }
+
+    @Test
+    void aValueThatWouldLoseAFieldIsRefused() {
+        Codec<Account> accounts = JsonCodec.of(Account.class);
+        Account account = new Account();
+        account.tags.addAll(Set.of(1, 32, 512));
+        assertEquals(account.tags, accounts.decode(accounts.encode(account)).tags);
+
+        account.balance = 7;
+
+        assertThrows(IllegalArgumentException.class, () -> accounts.encode(account));
+        assertThrows(IllegalArgumentException.class, () -> accounts.encode(new Savings()));
+    }
+
+    @Test
+    void aValueThatCannotBeReadIsNotWritten() {
+        Codec<Unreadable> own = JsonCodec.of(Unreadable.class);
+
+        assertThrows(IllegalArgumentException.class, () -> own.encode(new Unreadable(1, 0)));
+    }
+
+    record Holder(Account account) {}
+
+    @Test
+    void theFieldsOfARecordAreCheckedToo() {
+        Codec<Holder> holders = JsonCodec.of(Holder.class);
+
+        assertThrows(IllegalArgumentException.class, () -> holders.encode(new Holder(new Savings())));
     }
 
     record Times(OffsetDateTime offset, ZonedDateTime zoned) {}
