@@ -162,10 +162,10 @@ class TerminalCommandsTest {
 
     @Test
     void theDoctorWarnsOfABackupScheduleThatKeepsOnlyMinutes(@TempDir Path data) throws IOException {
-        AnnulusNode hasty = LoneNode.serving(LoneNode.config(data).with("annulus.backup/every", "24"));
+        AnnulusNode hasty = LoneNode.serving(LoneNode.config(data).with("annulus.backup/every", "24s"));
         try (hasty) {
             Result result = run(data.resolve("kv.jar"), 0, "kv:doctor");
-            assertTrue(result.output().contains("every = '24' means 24 seconds"), result::toString);
+            assertTrue(result.output().contains("every = '24s' with keep = 7"), result::toString);
         }
     }
 

@@ -21,6 +21,16 @@ public final class Spans {
         return parse(what, typed, Unit.MILLIS, 1, Long.MAX_VALUE);
     }
 
+    /** The same for a time to live, which needs its unit: other stores count it in seconds, and the value would be gone at once. */
+    public static long ttlMillis(String what, String typed) {
+        long millis = millis(what, typed);
+        if (typed.chars().noneMatch(Character::isLetter)) {
+            throw new IllegalArgumentException(
+                    what + " '" + typed + "' has no unit. Nothing was written. Use " + typed + "s or " + typed + "ms.");
+        }
+        return millis;
+    }
+
     /** The same for the timeout of an operation, which is at most 10 minutes. */
     public static int timeoutMillis(String what, String typed) {
         return (int) parse(what, typed, Unit.MILLIS, 1, MAX_TIMEOUT_MILLIS);

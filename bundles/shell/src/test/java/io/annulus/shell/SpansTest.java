@@ -37,6 +37,13 @@ class SpansTest {
     }
 
     @Test
+    void aTimeToLiveNeedsItsUnit() {
+        assertEquals(60_000, Spans.ttlMillis("--ttl", "60s"));
+        Exception error = assertThrows(IllegalArgumentException.class, () -> Spans.ttlMillis("--ttl", "60"));
+        assertTrue(error.getMessage().contains("Use 60s or 60ms"), error.getMessage());
+    }
+
+    @Test
     void deadlinesAreAtMostTenMinutes() {
         assertEquals(600_000, Spans.timeoutMillis("--timeout", "10m"));
         assertThrows(IllegalArgumentException.class, () -> Spans.timeoutMillis("--timeout", "11m"));

@@ -64,7 +64,7 @@ public final class PutCommand extends WriteAction {
         byte[] value = Bytes.parse("value", typedValue, hex);
         WriteOptions options = options(keyspace, key);
         if (ttl != null) {
-            options = options.withTtlMillis(Spans.millis("--ttl", ttl));
+            options = options.withTtlMillis(Spans.ttlMillis("--ttl", ttl));
         }
         checkChoice(keyspace);
         if (ifAbsent || ifVersion != null) {

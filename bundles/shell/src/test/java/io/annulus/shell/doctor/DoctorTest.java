@@ -247,13 +247,13 @@ class DoctorTest {
 
     @Test
     void aBackupScheduleThatKeepsOnlyMinutesIsAWarning() {
-        plant("risky-values", () -> host.texts.put("/karaf/etc/annulus.backup.cfg", "every = 24\n"));
+        plant("risky-values", () -> host.texts.put("/karaf/etc/annulus.backup.cfg", "every = 24s\n"));
         assertFound();
         Finding finding = examine().get(0);
         assertEquals(
-                "annulus.backup.cfg, line 1: every = '24' means 24 seconds, and with keep = 7 keeps only 168 s of backups",
+                "annulus.backup.cfg, line 1: every = '24s' with keep = 7 keeps only 168 s of backups",
                 finding.evidence());
-        assertEquals("write the unit, as in every = 24h, or raise keep", finding.mend());
+        assertEquals("raise every or keep until they cover at least an hour, as in every = daily", finding.mend());
     }
 
     @Test

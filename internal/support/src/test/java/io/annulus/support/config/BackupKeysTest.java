@@ -53,11 +53,17 @@ class BackupKeysTest {
 
     @Test
     void aScheduleThatKeepsOnlyMinutesIsValidButRisky() {
-        Values bare = defaults.with(BackupKeys.EVERY, "24").validated();
-        assertEquals(List.of(), bare.doubts());
-        String risk = bare.risks().get(0).text();
-        assertTrue(risk.contains("every = '24'") && risk.contains("168 s") && risk.contains("every = 24h"), risk);
-        assertEquals(1, defaults.with(BackupKeys.EVERY, "10s").risks().size());
+        Values hasty = defaults.with(BackupKeys.EVERY, "24s").validated();
+        assertEquals(List.of(), hasty.doubts());
+        String risk = hasty.risks().get(0).text();
+        assertTrue(risk.contains("every = '24s'") && risk.contains("168 s"), risk);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"24", "1440"})
+    void aSmallNumberWithoutAUnitIsRefused(String text) {
+        String error = defaults.with(BackupKeys.EVERY, text).errors().get(0);
+        assertTrue(error.contains("Write the unit, as in " + text + "h"), error);
     }
 
     @Test

@@ -34,7 +34,7 @@ class PrometheusTest {
         try (LocalCluster east = LocalCluster.in(directory.resolve("east"), 3);
                 LocalCluster west = LocalCluster.in(directory.resolve("west"), 3)) {
             east.set("annulus.backup/path", Files.createDirectories(directory.resolve("backups")))
-                    .set("annulus.backup/every", 15)
+                    .set("annulus.backup/every", "15s")
                     .set("annulus.backup/max.age", 60)
                     .set("annulus.backup/slices", 2);
             int eastGateway = spawn(east, "east");

@@ -30,7 +30,7 @@ public final class BackupKeys {
             "every",
             Types.period(10, YEAR_SECONDS),
             "86400",
-            "Time between the starts of two backups. A number without a unit is seconds.");
+            "Time between the starts of two backups. A number without a unit is seconds, and must be at least 3600.");
 
     public static final Setting<String> AT =
             FILE.declare("at", Types.UTC_TIME, "02:00", "Time of day in UTC from which the periods count.");
@@ -73,23 +73,28 @@ public final class BackupKeys {
     private BackupKeys() {}
 
     private static Optional<Risk> keepsOnlyMinutes(Values values) {
-        long every = values.get(EVERY);
-        int keep = values.get(KEEP);
-        if (every * keep >= HOUR_SECONDS) {
+        if (keptSeconds(values) >= HOUR_SECONDS) {
             return Optional.empty();
         }
-        boolean lacksUnit = values.text(EVERY).chars().noneMatch(Character::isLetter);
         return Optional.of(new Risk(
-                values.describe(EVERY) + (lacksUnit ? " means " + every + " seconds, and" : "") + " with keep = " + keep
-                        + " keeps only " + Unit.SECONDS.format(every * keep) + " of backups",
+                values.describe(EVERY) + " with keep = " + values.get(KEEP) + " keeps only "
+                        + Unit.SECONDS.format(keptSeconds(values)) + " of backups",
                 "a mistake that is noticed later cannot be undone from a backup",
-                lacksUnit
-                        ? "write the unit, as in every = " + every + "h, or raise keep"
-                        : "raise every or keep until they cover at least an hour, as in every = daily"));
+                "raise every or keep until they cover at least an hour, as in every = daily"));
+    }
+
+    private static long keptSeconds(Values values) {
+        return values.get(EVERY) * values.get(KEEP);
     }
 
     private static void checkTogether(Values values) {
-
+        long every = values.get(EVERY);
+        if (every < HOUR_SECONDS && values.text(EVERY).chars().noneMatch(Character::isLetter)) {
+            throw values.invalid(
+                    EVERY,
+                    "would mean seconds, so retention would soon delete the earlier backups. Write the unit, as in "
+                            + every + "h or " + every + "s.");
+        }
         if (values.get(MAX_AGE).filter(age -> age <= values.get(EVERY)).isPresent()) {
             throw values.invalid(
                     MAX_AGE,

@@ -41,7 +41,7 @@ final class CommandPage {
             ## Durations and sizes
 
             Options accept the same units as the [configuration files](configuration.md#syntax), such as `30s` and `64MB`. A number without a unit is in
-            milliseconds or bytes, except for `--seconds`.
+            milliseconds or bytes, except for `--seconds`. `--ttl` needs a unit.
 
             ## Output
 
