@@ -187,6 +187,7 @@ record BackupDirectory(Path path) {
 
     /** Makes a folder of synced slices a backup. */
     BackupFolder publish(Path partial, Manifest manifest) throws IOException {
+        requireOwnFiles(partial, manifest);
         for (Slice slice : manifest.slices()) {
             slice.checkSize(partial);
         }
@@ -201,6 +202,23 @@ record BackupDirectory(Path path) {
         Path folder = Files.move(partial, path.resolve(manifest.claim().name()), StandardCopyOption.ATOMIC_MOVE);
         sync(path);
         return manifest.in(folder);
+    }
+
+    /** A file system that takes two names for the same, as one that ignores case does, lists only one of them. */
+    private static void requireOwnFiles(Path folder, Manifest manifest) throws IOException {
+        Set<String> listed = entries(folder).stream()
+                .map(file -> file.getFileName().toString())
+                .collect(Collectors.toSet());
+        for (Manifest.Part part : manifest.parts()) {
+            for (Slice slice : part.slices()) {
+                if (!listed.contains(slice.file())) {
+                    throw new IOException(
+                            "The file " + slice.file() + " of keyspace '" + part.keyspace()
+                                    + "' was deleted, or collides with that of a keyspace whose name differs only in case."
+                                    + " Use a file system that tells upper from lower case, or exclude one of the keyspaces in annulus.backup.cfg.");
+                }
+            }
+        }
     }
 
     /**

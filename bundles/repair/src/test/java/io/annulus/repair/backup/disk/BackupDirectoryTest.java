@@ -86,6 +86,28 @@ class BackupDirectoryTest {
         assertTrue(message.contains(full + " (5 keys") && message.contains(empty + " (0 keys"), message);
     }
 
+    /** Like a share that ignores case, the folder opens both names and lists one: here the other is reached through a link to the folder. */
+    @Test
+    void aBackupWhoseKeyspacesShareAFileIsNotPublished() throws IOException {
+        Path partial = directory().begin(claim(OURS, 1));
+        Files.write(partial.resolve(FILE), new byte[1]);
+        Files.createSymbolicLink(partial.resolve("alias"), partial);
+        List<Manifest.Part> parts = Stream.of(Map.entry("k", FILE), Map.entry("K", "alias/" + FILE))
+                .map(each -> new Manifest.Part(
+                        each.getKey(),
+                        Map.of(),
+                        Optional.empty(),
+                        List.of(new Slice(each.getValue(), 1, 1, "00", OptionalLong.of(-5), 7)),
+                        List.of()))
+                .toList();
+
+        IOException refusal = assertThrows(IOException.class, () -> directory()
+                .publish(partial, new Manifest(claim(OURS, 1), OptionalLong.empty(), parts)));
+
+        assertTrue(refusal.getMessage().contains("keyspace 'K'"), refusal::getMessage);
+        assertFalse(Files.exists(root.resolve(claim(OURS, 1).name())));
+    }
+
     /** Like the mount of an object store, a zip file cannot sync its folders. */
     @Test
     void aFileSystemThatCannotSyncFoldersIsRefusedAndStaysEmpty() throws IOException {
