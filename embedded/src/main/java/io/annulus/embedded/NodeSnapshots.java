@@ -6,8 +6,6 @@ import io.annulus.api.runtime.EventLoop;
 import io.annulus.api.storage.Snapshot;
 import io.annulus.api.storage.Snapshots;
 import io.annulus.spi.repair.SnapshotWait;
-import io.annulus.spi.storage.SnapshotNames;
-import io.annulus.spi.text.EscapedLog;
 import io.annulus.support.loop.LoopCall;
 import java.util.List;
 import java.util.Objects;
@@ -16,8 +14,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The snapshots of an embedded node, as with {@code kv:snapshot} and {@code kv:restore}. Any thread may call.
@@ -27,7 +23,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class NodeSnapshots {
 
-    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(NodeSnapshots.class));
     private static final long PATIENCE_MILLIS = 600_000;
 
     /** The options of {@link #restore}. */
@@ -57,20 +52,26 @@ public final class NodeSnapshots {
 
     /**
      * Takes a snapshot of every write that this node's replica has acknowledged, into {@code snapshots/NAME} under the data directory. It first waits up
-     * to 10 s for the delivery of hints, and logs a warning if some may be left.
+     * to 10 s for the delivery of all nodes' hints.
      *
      * @param name 1 to 63 letters, digits, '-' or '_'
+     * @throws IllegalStateException if a member does not reply or hints are left, because a restore of all nodes could then lack acknowledged writes
      */
     public Snapshot create(String name) {
         Objects.requireNonNull(name, "name");
-        Optional<String> warning =
-                SnapshotWait.await(Optional.of(annulus).filter(any -> !isClosed), SnapshotWait.MOST_MILLIS);
-        Snapshot taken = await(done -> snapshots.create(name, done));
-        warning.ifPresent(text -> LOG.warn("Snapshot {}: {}", name, text));
-        return taken;
+        if (!isClosed) {
+            SnapshotWait.await(Optional.of(annulus), SnapshotWait.MOST_MILLIS);
+        }
+        return createAcceptingMissing(name);
     }
 
-    /** Deletes a snapshot, unless its restore is scheduled. */
+    /** As {@link #create}, without the wait for hints. A restore of all nodes may lack the writes that only stand-ins hold. */
+    public Snapshot createAcceptingMissing(String name) {
+        Objects.requireNonNull(name, "name");
+        return await(done -> snapshots.create(name, done));
+    }
+
+    /** Deletes a snapshot, unless a scheduled restore needs it. */
     public void delete(String name) {
         Objects.requireNonNull(name, "name");
         this.<String>await(done -> snapshots.delete(name, done));
@@ -80,7 +81,7 @@ public final class NodeSnapshots {
      * Schedules a snapshot to replace all of this node's data at the next start. Without {@link RestoreOption#ALL_NODES}, the node then does not count toward
      * read quorums until it has fetched newer writes from the other owners.
      *
-     * @return the snapshot in which the current data is saved; empty with {@link RestoreOption#DISCARD}
+     * @return the snapshot in which the current data is saved, and which the next start brings up to date; empty with {@link RestoreOption#DISCARD}
      */
     public Optional<Snapshot> restore(String name, RestoreOption... options) {
         List<String> names = list().stream().map(Snapshot::name).toList();
@@ -88,15 +89,8 @@ public final class NodeSnapshots {
             throw new IllegalArgumentException("There is no snapshot '" + name + "'. Snapshots: " + names);
         }
         List<RestoreOption> chosen = List.of(options);
-        String present = SnapshotNames.before(name, list());
-        Optional<Snapshot> saved = chosen.contains(RestoreOption.DISCARD)
-                ? Optional.empty()
-                : Optional.of(
-                        chosen.contains(RestoreOption.ALL_NODES)
-                                ? create(present)
-                                : this.<Snapshot>await(done -> snapshots.create(present, done)));
-        this.<String>await(done -> snapshots.restore(name, chosen.contains(RestoreOption.ALL_NODES), done));
-        return saved;
+        return await(done -> snapshots.restore(
+                name, chosen.contains(RestoreOption.ALL_NODES), chosen.contains(RestoreOption.DISCARD), done));
     }
 
     /** Cancels the scheduled restore, if there is one. */

@@ -84,6 +84,32 @@ class OperatingTest {
         }
     }
 
+    @Test
+    void undoingARestoreBringsBackTheWritesSinceItWasScheduled(@TempDir Path directory) throws IOException {
+        AnnulusConfig config = LoneNode.config(directory);
+        String saved;
+        try (AnnulusNode node = LoneNode.serving(config)) {
+            node.snapshots().create("monday");
+            saved = node.snapshots()
+                    .restore("monday", RestoreOption.ALL_NODES)
+                    .orElseThrow()
+                    .name();
+            increment(node);
+        }
+        try (AnnulusNode node = LoneNode.serving(config)) {
+            node.snapshots().restore(saved, RestoreOption.ALL_NODES);
+        }
+        try (AnnulusNode node = LoneNode.serving(config)) {
+            assertEquals(
+                    1,
+                    node.keyspace("default")
+                            .counter(LoneNode.KEY)
+                            .get()
+                            .toCompletableFuture()
+                            .join());
+        }
+    }
+
     private static void increment(AnnulusNode node) {
         node.keyspace("default")
                 .counter(LoneNode.KEY)

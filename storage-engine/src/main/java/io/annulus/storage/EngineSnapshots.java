@@ -9,6 +9,7 @@ import io.annulus.storage.file.InputFile;
 import io.annulus.storage.job.Jobs;
 import io.annulus.storage.job.RunningJob;
 import io.annulus.storage.manifest.Manifest;
+import io.annulus.storage.snapshot.Replaced;
 import io.annulus.storage.snapshot.Restoring;
 import io.annulus.storage.snapshot.SnapshotFolders;
 import io.annulus.storage.snapshot.SnapshotList;
@@ -101,9 +102,9 @@ final class EngineSnapshots implements Snapshots {
         Completion<String> end = ending(name, completion);
         hand(parts.threads().store(), end, () -> {
             try {
-                if (Restoring.isAskedFor(parts.root(), name)) {
+                if (Restoring.needs(parts.root(), name)) {
                     end.onFailure(new IllegalStateException("Snapshot '" + name
-                            + "' was not deleted because it will be restored at the next start. Cancel the restore with"
+                            + "' was not deleted because the restore at the next start needs it. Cancel the restore with"
                             + " kv:restore --cancel first."));
                     return;
                 }
@@ -117,16 +118,38 @@ final class EngineSnapshots implements Snapshots {
 
     @Override
     public void restore(String name, boolean isLatest, Completion<String> completion) {
+        restore(name, isLatest, false, Completion.of(saved -> completion.onResult(name), completion::onFailure));
+    }
+
+    /** The store is also saved now. That reserves the name, and an earlier release that restores in a rollback saves nothing. */
+    @Override
+    public void restore(String name, boolean isLatest, boolean discards, Completion<Optional<Snapshot>> completion) {
         if (!folders.lists().containsKey(name) || !busy.add(name)) {
             throw new IllegalArgumentException(
                     "Snapshot '" + name + "' does not exist or is in use. Existing snapshots: "
                             + folders.lists().keySet() + ".");
         }
-        Completion<String> end = ending(name, completion);
+        Completion<Optional<Snapshot>> end = ending(name, completion);
+        if (discards) {
+            schedule(name, isLatest, Optional.empty(), end);
+            return;
+        }
+        create(
+                Replaced.nameBefore(name, taken -> folders.lists().containsKey(taken) || busy.contains(taken)),
+                Completion.of(
+                        saved -> schedule(name, isLatest, Optional.of(saved), end),
+                        failure -> end.onFailure(new IllegalStateException(
+                                "The restore was not scheduled, because the current data could not be saved ("
+                                        + failure.getMessage()
+                                        + "). Use kv:restore --discard to restore without saving it.",
+                                failure))));
+    }
+
+    private void schedule(String name, boolean isLatest, Optional<Snapshot> saved, Completion<Optional<Snapshot>> end) {
         hand(parts.threads().store(), end, () -> {
             try {
-                Restoring.ask(parts.root(), name, isLatest);
-                end.onResult(name);
+                Restoring.ask(parts.root(), name, isLatest, saved.map(Snapshot::name));
+                end.onResult(saved);
             } catch (IOException | StorageOpenException e) {
                 end.onFailure(new IOException("snapshot '" + name + "' cannot be restored: " + e.getMessage(), e));
             }

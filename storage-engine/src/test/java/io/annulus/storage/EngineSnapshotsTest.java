@@ -212,7 +212,7 @@ class EngineSnapshotsTest {
         assertTrue(read(original, 1).isPresent());
         assertEquals(Optional.empty(), read(original, 2));
         assertNotEquals(storeId, original.engine().identity().storeId());
-        assertEquals(List.of("first"), names());
+        assertEquals(List.of("before-first-1", "first"), names());
         original.reopen();
         assertTrue(read(original, 1).isPresent());
     }
@@ -263,7 +263,7 @@ class EngineSnapshotsTest {
     void aRestoreThatWasInterruptedNeedsNoRoomForItsOwnLeftovers() throws IOException {
         write(original, 1);
         create("first");
-        original.engine().snapshots().restore("first", false, recorded());
+        original.engine().snapshots().restore("first", false, true, recorded());
         original.world().settle();
         original.world().crash();
         Directory root = SimulatedDirectory.top(original.disk());

@@ -2,6 +2,7 @@ package io.annulus.api.storage;
 
 import io.annulus.api.runtime.Completion;
 import java.util.List;
+import java.util.Optional;
 import org.osgi.annotation.versioning.ProviderType;
 
 /**
@@ -28,7 +29,7 @@ public interface Snapshots {
 
     /**
      * Has a snapshot put in place of the whole store when that is opened next; until then it goes on as it is. Fails when the snapshot is not
-     * whole. On the loop.
+     * whole. The store is saved as another snapshot now, and again before it is replaced. On the loop.
      *
      * @param isLatest whether the ring is to count what the snapshot holds as all that this node ever acknowledged; otherwise the node is
      *     another one to the ring, and its reads count for nothing until it has copied what it lacks
@@ -37,12 +38,23 @@ public interface Snapshots {
      */
     void restore(String name, boolean isLatest, Completion<String> completion);
 
+    /**
+     * As {@link #restore(String, boolean, Completion)}.
+     *
+     * @param discards whether the store is lost instead of saved
+     * @param completion takes the snapshot that saves the store, unless that is discarded
+     */
+    default void restore(String name, boolean isLatest, boolean discards, Completion<Optional<Snapshot>> completion) {
+        throw new UnsupportedOperationException(
+                "This implementation of Snapshots cannot save the store before a restore.");
+    }
+
     /** Takes back what {@link #restore} was asked for. On the loop. */
     void forgetRestore(Completion<String> completion);
 
     /**
-     * Deletes a snapshot; completes, with its name, when it is durably gone. Fails with {@link IllegalStateException} while it is to be
-     * restored. On the loop.
+     * Deletes a snapshot; completes, with its name, when it is durably gone. Fails with {@link IllegalStateException} while a scheduled
+     * restore needs it. On the loop.
      *
      * @throws IllegalArgumentException when there is none of that name
      */

@@ -3,7 +3,7 @@
  *
  * <p>All calls are made on the node's event loop and all completions run there.
  */
-@Version("0.3.0")
+@Version("0.4.0")
 package io.annulus.api.storage;
 
 import org.osgi.annotation.versioning.Version;

@@ -27,15 +27,20 @@ public final class SnapshotWait {
     }
 
     /**
-     * Blocks, and returns a warning if hints may be left. The snapshot is then still taken, because it may be the only way to save a node's data.
+     * Blocks until the hints from before the call are delivered.
      *
      * @param annulus empty if only the node's storage runs
+     * @throws IllegalStateException if hints may be left
      */
-    public static Optional<String> await(Optional<Annulus> annulus, int timeoutMillis) {
-        return annulus.map(running -> obstacle(running, timeoutMillis))
-                .orElse(Optional.of("this node serves no requests"))
-                .map(cause -> "A restore of all nodes may lack writes that only stand-ins hold, because " + cause
-                        + ". Take the snapshots again once kv:hints --wait 10m succeeds.");
+    public static void await(Optional<Annulus> annulus, int timeoutMillis) {
+        annulus.map(running -> obstacle(running, timeoutMillis))
+                .orElse(Optional.of("this node serves no requests and cannot ask for hints"))
+                .ifPresent(cause -> {
+                    throw new IllegalStateException(
+                            "No snapshot was taken, because " + cause
+                                    + ". A restore of all nodes could lack acknowledged writes. Start all nodes and run kv:hints --wait 10m,"
+                                    + " or accept that loss with kv:snapshot --accept-missing (createAcceptingMissing, or in JMX createSnapshotAcceptingMissing).");
+                });
     }
 
     private static Optional<String> obstacle(Annulus annulus, int timeoutMillis) {
@@ -43,7 +48,9 @@ public final class SnapshotWait {
             Set<NodeId> holders = begin(annulus, timeoutMillis)
                     .toCompletableFuture()
                     .get(Math.min(MOST_MILLIS, timeoutMillis) + GRACE_MILLIS, TimeUnit.MILLISECONDS);
-            return holders.isEmpty() ? Optional.empty() : Optional.of(holders + " may still hold hints");
+            return holders.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of("nodes " + holders + " do not reply or their hints are not delivered");
         } catch (ExecutionException | TimeoutException e) {
             return Optional.of("the wait for hints failed (" + e + ")");
         } catch (InterruptedException e) {

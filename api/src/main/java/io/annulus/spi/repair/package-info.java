@@ -9,7 +9,7 @@
  *   .  a range: u8 n, n bytes keyspace; 16 bytes first token; 16 bytes last token
  * </pre>
  */
-@Version("0.3.0")
+@Version("0.4.0")
 package io.annulus.spi.repair;
 
 import org.osgi.annotation.versioning.Version;

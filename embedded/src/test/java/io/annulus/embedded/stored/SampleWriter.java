@@ -25,6 +25,7 @@ import java.nio.file.StandardOpenOption;
 import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -97,8 +98,8 @@ public final class SampleWriter {
                         DiskStorage.open(DiskStorageConfig.in(node.dataDirectory()), node.node(), runtime.loop())) {
             SampleWriter.<Snapshot>onLoop(
                     runtime.loop(), done -> storage.snapshots().create(SampleCluster.SNAPSHOT, done));
-            SampleWriter.<String>onLoop(
-                    runtime.loop(), done -> storage.snapshots().restore(SampleCluster.SNAPSHOT, true, done));
+            SampleWriter.<Optional<Snapshot>>onLoop(
+                    runtime.loop(), done -> storage.snapshots().restore(SampleCluster.SNAPSHOT, true, true, done));
         }
         Path pending = Files.createDirectories(root.resolve(Sample.PENDING_RESTORE));
         Files.move(

@@ -20,12 +20,13 @@ public final class Restoring {
 
     /**
      * Name of the file: u8 {@link #LATEST} when no newer state of the store is to be waited for, {@link #BEGUN} when the store was cleared for
-     * it, or the sum of those that apply; then the name of the snapshot.
+     * it, {@link #SAVES} when the store is {@linkplain Replaced saved} first, or the sum of those that apply; then the name of the snapshot.
      */
     public static final String FILE = "restore";
 
     private static final int LATEST = 1;
     private static final int BEGUN = 2;
+    private static final int SAVES = 4;
 
     private static final Set<String> STAYS = Set.of(FILE, "lock", SnapshotFolders.FOLDER);
 
@@ -35,28 +36,33 @@ public final class Restoring {
      * Has a snapshot restored at the next opening.
      *
      * @param isLatest whether the ring is to count what it holds as all that the node ever acknowledged
+     * @param saved the snapshot that the store replaces before it is cleared; empty to discard the store
      */
-    public static void ask(Directory root, String name, boolean isLatest) throws IOException {
+    public static void ask(Directory root, String name, boolean isLatest, Optional<String> saved) throws IOException {
         check(root.sub(SnapshotFolders.FOLDER).sub(name), name, "choose another snapshot");
         requireRoom(root, root.sub(SnapshotFolders.FOLDER).sub(name), name);
+        if (saved.isPresent()) {
+            Replaced.ask(root, saved.get());
+        }
         byte[] text = name.getBytes(StandardCharsets.UTF_8);
         byte[] wish = new byte[1 + text.length];
-        wish[0] = (byte) (isLatest ? LATEST : 0);
+        wish[0] = (byte) ((isLatest ? LATEST : 0) | (saved.isPresent() ? SAVES : 0));
         System.arraycopy(text, 0, wish, 1, text.length);
         CheckedFile.replace(root, FILE, wish);
     }
 
-    /** Whether a snapshot is to be restored at the next opening. */
-    public static boolean isAskedFor(Directory root, String name) throws IOException {
-        return CheckedFile.read(root, FILE)
-                .filter(wish -> name(wish).equals(name))
-                .isPresent();
+    /** Whether a snapshot is to be restored at the next opening, or to save the store then. */
+    public static boolean needs(Directory root, String name) throws IOException {
+        Optional<byte[]> wish = CheckedFile.read(root, FILE);
+        return wish.isPresent()
+                && (name(wish.get()).equals(name) || saved(root, wish.get()).equals(Optional.of(name)));
     }
 
     /** Takes such a wish back, if there is one. */
     public static void forget(Directory root) throws IOException {
         root.delete(FILE);
         root.sync();
+        root.delete(Replaced.FILE);
     }
 
     /**
@@ -79,11 +85,18 @@ public final class Restoring {
                 isBegun
                         ? "start with an empty data directory"
                         : "delete the file '" + FILE + "' in the data directory");
+        Optional<String> saved = saved(root, asked);
         if (!isBegun) {
             requireRoom(root, snapshot, name);
+            if (saved.isPresent()) {
+                Replaced.prepare(root, saved.get());
+            }
             // What is copied from now on takes room itself, until it is deleted and copied again.
             asked[0] |= BEGUN;
             CheckedFile.replace(root, FILE, asked);
+        }
+        if (saved.isPresent()) {
+            Replaced.publish(root, saved.get());
         }
         for (String inside : root.list()) {
             if (!STAYS.contains(inside)) {
@@ -104,6 +117,10 @@ public final class Restoring {
         }
         root.sync();
         forget(root);
+    }
+
+    private static Optional<String> saved(Directory root, byte[] wish) throws IOException {
+        return (wish[0] & SAVES) == 0 ? Optional.empty() : Replaced.name(root);
     }
 
     private static String name(byte[] wish) {

@@ -209,7 +209,7 @@ public final class SnapshotFolders {
         lists = Collections.unmodifiableSortedMap(changed);
     }
 
-    private static String unfinished(String name) {
+    static String unfinished(String name) {
         return name + CheckedFile.TEMPORARY;
     }
 }

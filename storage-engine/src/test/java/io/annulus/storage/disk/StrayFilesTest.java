@@ -75,6 +75,7 @@ class StrayFilesTest extends OnRealDisk {
             assertEquals(List.of(0), keysIn(storage));
             write(storage, 1);
             fixture.<String>call(done -> storage.snapshots().delete("monday", done));
+            fixture.<String>call(done -> storage.snapshots().delete("before-monday-1", done));
         }
         try (DiskStorage storage = fixture.open(directory)) {
             assertEquals(List.of(), storage.snapshots().list());

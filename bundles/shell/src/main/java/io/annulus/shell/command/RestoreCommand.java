@@ -7,15 +7,12 @@ import io.annulus.api.storage.StorageEngine;
 import io.annulus.shell.Answers;
 import io.annulus.shell.CommandException;
 import io.annulus.shell.Node;
-import io.annulus.shell.Sentences;
 import io.annulus.shell.Spans;
 import io.annulus.shell.osgi.NodeAction;
 import io.annulus.shell.osgi.SnapshotCompleter;
 import io.annulus.spi.region.Links;
-import io.annulus.spi.repair.SnapshotWait;
 import io.annulus.spi.ring.AgreedValues;
 import io.annulus.spi.ring.Generation;
-import io.annulus.spi.storage.SnapshotNames;
 import java.io.PrintStream;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -31,7 +28,7 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
         scope = "kv",
         name = "restore",
         description = "Schedules a snapshot to replace all of this node's data at the next"
-                + " start. The current data is first saved as another snapshot.")
+                + " start. That start first saves the data as another snapshot.")
 public final class RestoreCommand extends NodeAction {
 
     private static final long PATIENCE_MILLIS = 600_000;
@@ -83,13 +80,10 @@ public final class RestoreCommand extends NodeAction {
         if (dryRun) {
             out.println("Dry run: " + what + (discard ? " The current data would be lost." : ""));
         } else {
-            Optional<String> warning = allNodes && !discard
-                    ? SnapshotWait.await(node.now(Annulus.class), SnapshotWait.MOST_MILLIS)
-                    : Optional.empty();
-            String present = discard ? "will be lost" : "is saved as snapshot " + keepPresent(node, snapshots);
-            this.<String>await(node, done -> snapshots.restore(name, allNodes, done));
-            out.println(what + " The current data " + present + ".");
-            warning.ifPresent(text -> out.println("For that saved snapshot: " + text));
+            Optional<Snapshot> saved = await(node, done -> snapshots.restore(name, allNodes, discard, done));
+            out.println(what + " The data that it replaces "
+                    + saved.map(present -> "is saved as snapshot " + present.name())
+                            .orElse("will be lost") + ".");
         }
         out.println(
                 allNodes
@@ -107,19 +101,6 @@ public final class RestoreCommand extends NodeAction {
         if (allNodes && !new Links(agreed).all().isEmpty()) {
             out.println(
                     "This ring is linked to other regions, which will send it their newer writes and deletes again. To keep only the snapshot's data, see docs/runbooks/regions.md.");
-        }
-    }
-
-    private String keepPresent(Node node, Snapshots snapshots) throws CommandException, InterruptedException {
-        String present = SnapshotNames.before(name, snapshots.list());
-        try {
-            this.<Snapshot>await(node, done -> snapshots.create(present, done));
-            return present;
-        } catch (CommandException e) {
-            throw new CommandException(
-                    "The restore was not scheduled, because the current data could not be saved: "
-                            + Sentences.ended(e.getMessage()) + " Use --discard to restore without saving it.",
-                    e);
         }
     }
 

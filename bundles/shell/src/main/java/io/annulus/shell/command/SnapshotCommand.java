@@ -14,7 +14,6 @@ import io.annulus.support.json.Json;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Consumer;
 import org.apache.karaf.shell.api.action.Argument;
 import org.apache.karaf.shell.api.action.Command;
@@ -44,6 +43,12 @@ public final class SnapshotCommand extends ListAction {
     @Option(name = "--timeout", description = "How long to wait. The operation continues after the timeout.")
     String timeout = "60s";
 
+    @Option(
+            name = "--accept-missing",
+            description =
+                    "Create the snapshot although unreachable nodes or undelivered hints could hide acknowledged writes.")
+    boolean acceptsMissing;
+
     @Override
     protected void run(Node node, PrintStream out) throws Exception {
         Snapshots snapshots = node.await(StorageEngine.class).snapshots();
@@ -61,17 +66,15 @@ public final class SnapshotCommand extends ListAction {
 
     private void create(Node node, Snapshots snapshots, String checked, PrintStream out)
             throws CommandException, InterruptedException {
-        Optional<String> warning =
+        if (!acceptsMissing) {
+            try {
                 SnapshotWait.await(node.now(Annulus.class), Spans.timeoutMillis("--timeout", timeout));
-        Snapshot taken = await(node, done -> snapshots.create(checked, done));
-        if (json) {
-            Map<String, Object> fields = StorageJson.fields(taken);
-            warning.ifPresent(text -> fields.put("warning", text));
-            out.println(Json.of(fields));
-        } else {
-            out.println(told(taken));
-            warning.ifPresent(out::println);
+            } catch (IllegalStateException refusal) {
+                throw new CommandException(refusal.getMessage(), refusal);
+            }
         }
+        Snapshot taken = await(node, done -> snapshots.create(checked, done));
+        out.println(json ? Json.of(StorageJson.fields(taken)) : told(taken));
     }
 
     private void list(Snapshots snapshots, PrintStream out) {

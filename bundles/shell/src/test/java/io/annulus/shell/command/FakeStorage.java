@@ -139,8 +139,14 @@ final class FakeStorage implements StorageEngine, Snapshots, EventLoop {
 
     @Override
     public void restore(String name, boolean isLatest, Completion<String> completion) {
-        restored = name + (isLatest ? " as the latest state" : "");
-        completion.onResult(name);
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public void restore(String name, boolean isLatest, boolean discards, Completion<Optional<Snapshot>> completion) {
+        restored = name + (isLatest ? " as the latest state" : "") + (discards ? " without saving" : "");
+        completion.onResult(
+                Optional.of(new Snapshot("before-" + name + "-1", 4, 2048, 0)).filter(any -> !discards));
     }
 
     @Override

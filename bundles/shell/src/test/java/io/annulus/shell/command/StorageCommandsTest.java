@@ -86,18 +86,17 @@ class StorageCommandsTest extends CommandFixture {
     }
 
     @Test
-    void aSnapshotNamesTheNodesWhoseHintsItHasAwaitedInVain() throws Exception {
+    void aSnapshotBesideUndeliveredHintsIsRefusedUnlessThatIsAccepted() throws Exception {
         node.owing = Set.of(new NodeId("n2"));
-        SnapshotCommand asJson = snapshot("create", "tuesday");
-        asJson.json = true;
 
-        snapshot("create", "monday").run(node.node(), out);
-        asJson.run(node.node(), out);
+        String refusal = failure("create", "monday");
+        assertTrue(refusal.contains("[n2]") && refusal.contains("--accept-missing"), refusal);
+        assertEquals(List.of(), node.storage.taken);
 
-        List<String> lines = printed().lines().toList();
-        assertTrue(lines.get(0).startsWith("Created snapshot monday"), printed());
-        assertTrue(lines.get(1).contains("[n2] may still hold hints"), printed());
-        assertTrue(lines.get(2).contains("\"warning\":\"" + lines.get(1)), printed());
+        SnapshotCommand accepting = snapshot("create", "monday");
+        accepting.acceptsMissing = true;
+        accepting.run(node.node(), out);
+        assertEquals(1, node.storage.taken.size());
     }
 
     @Test
@@ -126,7 +125,7 @@ class StorageCommandsTest extends CommandFixture {
 
         assertEquals("", afterDryRun);
         assertEquals("monday", node.storage.restored);
-        assertTrue(printed().contains("The current data is saved as snapshot before-monday-1"), printed());
+        assertTrue(printed().contains("it replaces is saved as snapshot before-monday-1"), printed());
         restore.cancel = true;
         restore.dryRun = true;
         restore.run(node.node(), out);
@@ -137,30 +136,16 @@ class StorageCommandsTest extends CommandFixture {
     }
 
     @Test
-    void aStoreOfWhichNoSnapshotCanBeTakenIsDiscardedOnlyWhenAskedFor() throws Exception {
+    void theStoreIsDiscardedWhenAskedFor() throws Exception {
         snapshot("create", "monday").run(node.node(), out);
-        node.storage.fails = true;
         RestoreCommand restore = new RestoreCommand();
         restore.name = "monday";
-
-        Exception refusal = assertThrows(CommandException.class, () -> restore.run(node.node(), out));
-        assertTrue(refusal.getMessage().contains("--discard"), refusal.getMessage());
-        assertEquals("", node.storage.restored);
-
         restore.discard = true;
-        restore.run(node.node(), out);
-        assertEquals("monday", node.storage.restored);
-    }
-
-    @Test
-    void whatWasBeforeASnapshotOfTheLongestNameHasANameToo() throws Exception {
-        RestoreCommand restore = new RestoreCommand();
-        restore.name = "x".repeat(63);
-        snapshot("create", restore.name).run(node.node(), out);
 
         restore.run(node.node(), out);
 
-        assertTrue(printed().contains("is saved as snapshot before-" + "x".repeat(50) + "-1.\n"), printed());
+        assertEquals("monday without saving", node.storage.restored);
+        assertTrue(printed().contains("will be lost"), printed());
     }
 
     @Test

@@ -5,26 +5,20 @@ import io.annulus.api.storage.Snapshot;
 import io.annulus.api.storage.StorageEngine;
 import io.annulus.api.storage.StorageFigures;
 import io.annulus.api.storage.TableFigures;
-import io.annulus.spi.text.EscapedLog;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The storage of the node. */
 public final class StorageBean implements StorageMXBean {
 
-    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(StorageBean.class));
     private static final long PATIENCE_MILLIS = 30_000;
 
     private final StorageEngine storage;
     private final LoopQuestions loop;
-    private final Supplier<Optional<String>> hintWait;
+    private final Runnable hintWait;
 
-    /** @param hintWait precedes a snapshot, and returns a warning if hints may be left */
-    public StorageBean(StorageEngine storage, LoopQuestions loop, Supplier<Optional<String>> hintWait) {
+    /** @param hintWait precedes a snapshot, and throws an {@link IllegalStateException} if hints may be left */
+    public StorageBean(StorageEngine storage, LoopQuestions loop, Runnable hintWait) {
         this.storage = storage;
         this.loop = loop;
         this.hintWait = hintWait;
@@ -108,7 +102,12 @@ public final class StorageBean implements StorageMXBean {
 
     @Override
     public String createSnapshot(String name) {
-        hintWait.get().ifPresent(text -> LOG.warn("Snapshot {}: {}", name, text));
+        hintWait.run();
+        return createSnapshotAcceptingMissing(name);
+    }
+
+    @Override
+    public String createSnapshotAcceptingMissing(String name) {
         return loop.<Snapshot>ask(completion -> storage.snapshots().create(name, completion), PATIENCE_MILLIS)
                 .map(taken -> "taken: " + taken.files() + " files, " + taken.bytes() + " bytes")
                 .orElse("still running; see the Jobs attribute");

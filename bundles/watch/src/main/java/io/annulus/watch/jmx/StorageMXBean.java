@@ -33,9 +33,12 @@ public interface StorageMXBean {
     String[] getSnapshots();
 
     /**
-     * Takes a snapshot of all that the node keeps.
+     * Takes a snapshot of all that the node keeps. It is refused if a member does not reply or hints are not delivered.
      *
      * @return what has become of it: one that takes longer than 30 seconds goes on, as a job
      */
     String createSnapshot(String name);
+
+    /** The same without the wait for hints. A restore of all nodes may lack the writes that only stand-ins hold. */
+    String createSnapshotAcceptingMissing(String name);
 }

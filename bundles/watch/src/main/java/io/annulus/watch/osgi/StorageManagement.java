@@ -37,10 +37,10 @@ public final class StorageManagement {
     }
 
     /** The storage can run without the store, so that service is taken only for the call. */
-    private static Optional<String> awaitHints(BundleContext context) {
+    private static void awaitHints(BundleContext context) {
         Optional<ServiceReference<Annulus>> store = Optional.ofNullable(context.getServiceReference(Annulus.class));
         try {
-            return SnapshotWait.await(store.map(context::getService), SnapshotWait.MOST_MILLIS);
+            SnapshotWait.await(store.map(context::getService), SnapshotWait.MOST_MILLIS);
         } finally {
             store.ifPresent(context::ungetService);
         }

@@ -49,6 +49,7 @@ class OpenTypesTest {
     private final MBeanServer server = MBeanServerFactory.newMBeanServer();
     private final FakeAnnulus node = new FakeAnnulus();
     private boolean hasStopped;
+    private boolean hasHints;
 
     @BeforeEach
     void show() throws JMException {
@@ -56,8 +57,14 @@ class OpenTypesTest {
         show("Ring", new RingBean(node.annulus()), RingMXBean.class);
         show("Operations", new OperationsBean(node.annulus()), OperationsMXBean.class);
         show("Keyspace,name=carts", new KeyspaceBean(node.annulus(), "carts"), KeyspaceMXBean.class);
-        show("Storage", new StorageBean(storage(), new LoopAnswers(loop()), Optional::empty), StorageMXBean.class);
+        show("Storage", new StorageBean(storage(), new LoopAnswers(loop()), this::awaitHints), StorageMXBean.class);
         show("Repair", new RepairBean(repairs(), new LoopAnswers(loop())), RepairMXBean.class);
+    }
+
+    private void awaitHints() {
+        if (hasHints) {
+            throw new IllegalStateException("hints are left");
+        }
     }
 
     private <T> void show(String key, T bean, Class<T> type) throws JMException {
@@ -122,6 +129,17 @@ class OpenTypesTest {
         RuntimeMBeanException refusal = assertThrows(RuntimeMBeanException.class, () -> snapshot("taken"));
         assertEquals(IllegalStateException.class, refusal.getTargetException().getClass());
         assertEquals("the name taken is taken", refusal.getTargetException().getMessage());
+    }
+
+    @Test
+    void aSnapshotBesideHintsNeedsItsOwnOperation() throws JMException {
+        hasHints = true;
+        assertThrows(RuntimeMBeanException.class, () -> snapshot("monday"));
+        assertEquals(
+                "taken: 3 files, 4 bytes",
+                server.invoke(name("Storage"), "createSnapshotAcceptingMissing", new Object[] {"monday"}, new String[] {
+                    String.class.getName()
+                }));
     }
 
     @Test

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 
 /** Snapshots of all nodes of a region, and restores of one node or of all. */
 final class Backups {
@@ -46,7 +47,10 @@ final class Backups {
         stage.note("OPERATOR takes snapshots of " + region);
         Backup backup = new Backup(stage.tick(), region.isHome, new LinkedHashMap<>(), new ArrayList<>());
         for (SimulatedAnnulus node : living) {
-            awaitHintsFor(region, node);
+            if (!awaitHintsFor(region, node)) {
+                stage.note("the snapshot of " + node.node() + " is refused, so the operator keeps the earlier ones");
+                return;
+            }
             node.node().store().backUp();
             backup.snapshots().put(node, node.node().store().keepBackup());
             node.annulus().flatMap(annulus -> annulus.ring().ring()).ifPresent(backup.rings()::add);
@@ -55,18 +59,21 @@ final class Backups {
         backups.put(region, backup);
     }
 
-    /** As {@code kv:snapshot} does. Without hints for the node, that wait would only move the snapshots further apart. */
-    private void awaitHintsFor(Region region, SimulatedAnnulus node) {
+    /** Returns whether {@code kv:snapshot} would go on. Without hints for the node, that wait would only move the snapshots further apart. */
+    private boolean awaitHintsFor(Region region, SimulatedAnnulus node) {
         boolean isOwed = region.serving()
                 .map(holder -> holder.annulus().orElseThrow().hints().getOrDefault(Region.idOf(node), HintStatus.NONE))
                 .anyMatch(hints -> hints.records() > 0);
         // A node's status does not show its newest hints yet.
         boolean mayBeOwed = stage.ledger.hasStandInAcknowledgedWithin(2 * StoreAnnulus.STATUS_MILLIS);
-        node.annulus()
+        return node.annulus()
                 .filter(any -> isOwed || mayBeOwed)
-                .ifPresent(annulus -> stage.command(
-                        "the snapshot of " + node.node() + " awaits hints",
-                        () -> SnapshotWait.begin(annulus, SnapshotWait.MOST_MILLIS)));
+                .map(annulus -> stage.command(
+                                "the snapshot of " + node.node() + " awaits hints",
+                                () -> SnapshotWait.begin(annulus, SnapshotWait.MOST_MILLIS))
+                        .filter(Set::isEmpty)
+                        .isPresent())
+                .orElse(true);
     }
 
     boolean restoreNode(Region region) {

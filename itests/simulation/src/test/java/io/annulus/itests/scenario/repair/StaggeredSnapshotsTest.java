@@ -56,6 +56,18 @@ class StaggeredSnapshotsTest {
         IntStream.range(0, KEYS).forEach(i -> assertEquals("value", nodes.get(1, "key" + i)));
     }
 
+    @Test
+    void theWaitNamesAHolderOfHintsThatIsDown() {
+        nodes.stop(3);
+        nodes.seconds(2);
+        putAll();
+        nodes.stop(1);
+        nodes.restart(3);
+
+        assertTrue(nodes.await(SnapshotWait.begin(nodes.annulus(3), SnapshotWait.MOST_MILLIS))
+                .contains(nodes.id(1)));
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aNodeThatGainedArcsAfterItsSnapshotDoesNotCount(boolean isDuringJob) {
