@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Locale;
+import java.util.Set;
 
 /** Tells the formats of export files apart. */
 final class ExportFiles {
@@ -21,7 +22,7 @@ final class ExportFiles {
     }
 
     /** An exact export that has lost all its bytes must not pass as JSON Lines without keys. */
-    static FileFormat formatOf(Path file) throws IOException {
+    static FileFormat formatOf(Path file, Set<String> dispensableFields) throws IOException {
         if (isManifest(Files.isDirectory(file) ? file.resolve("MANIFEST") : file)) {
             throw new IOException(
                     file
@@ -34,7 +35,7 @@ final class ExportFiles {
             throw new IOException(
                     file + " is empty. Copy it again, or name it *.jsonl if it is JSON Lines without keys.");
         }
-        return new JsonLines();
+        return new JsonLines(dispensableFields);
     }
 
     private static boolean isManifest(Path file) throws IOException {

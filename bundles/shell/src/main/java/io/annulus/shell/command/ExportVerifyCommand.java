@@ -10,6 +10,7 @@ import io.annulus.support.path.UserPaths;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Set;
 import org.apache.karaf.shell.api.action.Argument;
 import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
@@ -35,7 +36,10 @@ public final class ExportVerifyCommand extends NodeAction {
                 .name());
         Path path = UserPaths.of(file).toAbsolutePath();
         Export.Summary summary = KeyspaceAction.withProgress(
-                node, out, "Run it again.", progress -> Export.verify(any, path, ExportFiles.formatOf(path), progress));
+                node,
+                out,
+                "Run it again.",
+                progress -> Export.verify(any, path, ExportFiles.formatOf(path, Set.of()), progress));
         out.println(
                 summary.startMillis().isPresent()
                         ? "The export is complete and its checksums match. It has " + summary.keys()

@@ -8,6 +8,8 @@ import io.annulus.support.path.UserPaths;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.karaf.shell.api.action.Argument;
 import org.apache.karaf.shell.api.action.Command;
@@ -31,6 +33,13 @@ public final class ImportCommand extends KeyspaceAction {
             valueToShowInHelp = "refuse")
     String existing = "refuse";
 
+    @Option(
+            name = "--ignore-fields",
+            description =
+                    "Fields of JSON Lines to leave out although they seem to hold an expiry or a database, separated by commas.",
+            valueToShowInHelp = "")
+    String ignoredFields = "";
+
     @Option(name = "--resume", description = "Continue an interrupted import of this file.")
     boolean resume;
 
@@ -47,7 +56,7 @@ public final class ImportCommand extends KeyspaceAction {
         Keyspace keyspace = node.keyspace(keyspaceName);
         Path path = UserPaths.of(file).toAbsolutePath();
         Import.Result result = withProgress(node, out, "Continue it with --resume.", progress -> {
-            FileFormat format = ExportFiles.formatOf(path);
+            FileFormat format = ExportFiles.formatOf(path, Set.copyOf(List.of(ignoredFields.split(","))));
             return resume
                     ? Import.resume(keyspace, path, format, progress)
                     : Import.run(keyspace, path, format, policy, progress);

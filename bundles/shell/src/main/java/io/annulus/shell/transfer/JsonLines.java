@@ -24,11 +24,23 @@ import java.util.Set;
 /**
  * One JSON object on each line, with {@code key} and {@code value} as text, or {@code keyBase64} and {@code valueBase64}. {@code expiresMillis}
  * is the wall time of the expiry. A line with {@code "sibling": true} adds a value to the key of the line before. On import, a key may be a number,
- * a value may be any JSON but null and is then stored as it is written, a null field is absent, and other fields are ignored.
+ * a value may be any JSON but null and is then stored as it is written, a null field is absent, and other fields are ignored, unless they seem to hold
+ * an expiry or a database.
  */
 public final class JsonLines implements FileFormat {
     /** The most characters in a line. The largest value fits even if each of its bytes is escaped. */
     public static final int MOST_LINE_CHARS = 32 << 20;
+
+    private final Set<String> dispensable;
+
+    public JsonLines() {
+        this(Set.of());
+    }
+
+    /** @param dispensable the unknown fields that an import ignores whatever they seem to hold */
+    public JsonLines(Set<String> dispensable) {
+        this.dispensable = Set.copyOf(dispensable);
+    }
 
     @Override
     public void write(OutputStream out, List<StoredRecord> records) throws IOException {
@@ -60,7 +72,7 @@ public final class JsonLines implements FileFormat {
                         () -> fields.put(name + "Base64", Base64.getEncoder().encodeToString(bytes)));
     }
 
-    private static final class Lines implements Source {
+    private final class Lines implements Source {
         /** More than any record has, as is {@link #MOST_SIBLING_BYTES}. The keyspace has lower limits. */
         private static final int MOST_SIBLINGS = 65_536;
 
@@ -123,7 +135,9 @@ public final class JsonLines implements FileFormat {
         }
 
         private Optional<Line> nextLine() throws IOException {
-            return lines.next() ? Optional.of(new LineParser(lines, this::ignore).parse()) : Optional.empty();
+            return lines.next()
+                    ? Optional.of(new LineParser(lines, dispensable, this::ignore).parse())
+                    : Optional.empty();
         }
 
         private void ignore(String field) {

@@ -11,8 +11,12 @@ import com.fasterxml.jackson.core.json.JsonReadFeature;
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.bulk.StoredValue;
 import io.annulus.api.map.Codecs;
+import io.annulus.shell.transfer.ForeignFields.Kind;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Locale;
@@ -52,14 +56,23 @@ final class LineParser {
             Instant.parse("3000-01-01T00:00:00Z").toEpochMilli();
 
     private final TextLines text;
+    private final Set<String> dispensable;
     private final Consumer<String> ignored;
     private final Set<String> seen = new HashSet<>();
     private final Map<String, byte[]> bytes = new HashMap<>();
+
+    /** The line's first field of each kind that has a value. */
+    private final Map<Kind, String> foreign = new EnumMap<>(Kind.class);
+
     private long expiryMillis;
     private boolean isSibling;
 
-    /** @param ignored receives the name of each unknown field that is not null */
-    LineParser(TextLines text, Consumer<String> ignored) {
+    /**
+     * @param dispensable the unknown fields that are ignored whatever they look like
+     * @param ignored receives the name of each unknown field that is not null
+     */
+    LineParser(TextLines text, Set<String> dispensable, Consumer<String> ignored) {
+        this.dispensable = dispensable;
         this.text = text;
         this.ignored = ignored;
     }
@@ -73,8 +86,17 @@ final class LineParser {
                 readField(parser, parser.currentName());
             }
             require(parser.nextToken() == null, "it has more than one JSON value");
-            return new Line(
+            Line line = new Line(
                     required("key"), new StoredValue(required("value"), expiryMillis), isSibling, text.number());
+            if (expiryMillis == 0) {
+                refuse(
+                        Kind.EXPIRY,
+                        "an expiry, so the key would never expire. Convert it to 'expiresMillis', in milliseconds since 1970");
+            }
+            refuse(
+                    Kind.DATABASE,
+                    "a database, so keys of different databases would replace each other. Import each into a keyspace of its own, without the field");
+            return line;
         } catch (JsonProcessingException | IllegalArgumentException e) {
             String why = e instanceof JsonProcessingException json ? json.getOriginalMessage() : e.getMessage();
             throw new IOException(
@@ -94,7 +116,11 @@ final class LineParser {
         }
         if (!FIELDS.contains(name)) {
             ignored.accept(quoted(name));
-            parser.skipChildren();
+            if (dispensable.contains(name)) {
+                parser.skipChildren();
+            } else {
+                inspect(parser, name);
+            }
             return;
         }
         require(seen.add(name), "the line has it twice");
@@ -107,6 +133,34 @@ final class LineParser {
                 put(
                         name.replace("Base64", ""),
                         Base64Variants.getDefaultVariant().decode(content));
+        }
+    }
+
+    /** Skips the value of an unknown field. Some tools nest the expiry, as in {@code "meta":{"ttl":60}} or {@code "ttl":{"N":"60"}}. */
+    private void inspect(JsonParser parser, String field) throws IOException {
+        Deque<Optional<Kind>> outer = new ArrayDeque<>();
+        Optional<Kind> kind = ForeignFields.kindOf(field);
+        for (JsonToken token = parser.currentToken(); ; token = parser.nextToken()) {
+            if (token.isStructStart()) {
+                outer.push(kind);
+            } else if (token.isStructEnd()) {
+                kind = outer.pop();
+            } else if (token == JsonToken.FIELD_NAME) {
+                kind = ForeignFields.kindOf(parser.currentName()).or(outer::peek);
+            } else if (kind.isPresent() && !ForeignFields.isUnset(parser.getText())) {
+                foreign.putIfAbsent(kind.get(), field);
+            }
+            if (outer.isEmpty()) {
+                return;
+            }
+        }
+    }
+
+    private void refuse(Kind kind, String consequence) throws IOException {
+        if (foreign.containsKey(kind)) {
+            throw new IOException("Line " + text.number() + " has the unknown field " + quoted(foreign.get(kind))
+                    + ", which seems to hold " + consequence
+                    + ". To leave it out, name it in kv:import --ignore-fields.");
         }
     }
 

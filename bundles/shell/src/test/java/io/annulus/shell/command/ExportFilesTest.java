@@ -8,6 +8,7 @@ import io.annulus.shell.transfer.JsonLines;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,7 +23,7 @@ class ExportFilesTest {
     void aBackupOrItsManifestLeadsToTheCommandForBackups(String name) throws IOException {
         Files.writeString(folder.resolve("MANIFEST"), "annulus-backup 2\n");
 
-        String refusal = assertThrows(IOException.class, () -> ExportFiles.formatOf(folder.resolve(name)))
+        String refusal = assertThrows(IOException.class, () -> ExportFiles.formatOf(folder.resolve(name), Set.of()))
                 .getMessage();
 
         assertTrue(refusal.contains("Use kv:backup"), refusal);
@@ -32,6 +33,6 @@ class ExportFilesTest {
     void theNameAloneDoesNotMakeAManifest() throws IOException {
         Path file = Files.writeString(folder.resolve("MANIFEST"), "{\"key\": \"k\", \"value\": \"v\"}\n");
 
-        assertInstanceOf(JsonLines.class, ExportFiles.formatOf(file));
+        assertInstanceOf(JsonLines.class, ExportFiles.formatOf(file, Set.of()));
     }
 }

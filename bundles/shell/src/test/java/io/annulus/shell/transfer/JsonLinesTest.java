@@ -22,6 +22,7 @@ import java.util.Enumeration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -137,6 +138,51 @@ class JsonLinesTest {
         String sibling = "{'key':'a','sibling':true,'value':'" + "y".repeat(bytes) + "'}\n";
 
         assertTrue(refusalOfEndless("{'key':'a','value':0}\n", sibling, 20).startsWith("Line " + line + " "));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            value = {
+                "ttl|1800",
+                "PTTL|'1800'",
+                "ttlSeconds|5",
+                "expiry|1893456000000",
+                "expires_at|'2030-01-01'",
+                "expiresmillis|1893456000000",
+                "Time-To-Live|5",
+                "validUntil|5",
+                "max_age|5",
+                "meta|{'id':[{}],'expiration':5}",
+                "ttl|{'N':'5'}",
+                "db|1",
+                "db_index|2",
+                "Database|'orders'",
+                "keyspace|'orders'"
+            })
+    void aFieldThatSeemsToHoldAnExpiryOrADatabaseIsRefusedUnlessItIsNamed(String field, String content)
+            throws IOException {
+        byte[] file = json("{'key':'a','value':1}\n{'" + field + "':" + content + ",'key':'b','value':2}");
+
+        String message = assertThrows(IOException.class, () -> read(file)).getMessage();
+        assertTrue(message.startsWith("Line 2 ") && message.contains("'" + field + "'"), message);
+
+        FileFormat.Source source = new JsonLines(Set.of(field)).read(new ByteArrayInputStream(file), null);
+        assertTrue(source.next().isPresent() && source.next().isPresent());
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "'ttl':-1,'db':0,'type':'string'",
+                "'expiry':''",
+                "'meta':{'ttl':null,'size':5}",
+                "'bottle':1,'export':1,'release':1",
+                "'ttl':5,'expiresMillis':1893456000000"
+            })
+    void aFieldWhoseOmissionChangesNothingIsIgnored(String fields) throws IOException {
+        assertEquals(List.of("a={\"ttl\":5}"), texts(json("{" + fields + ",'key':'a','value':{'ttl':5}}")));
     }
 
     @Test

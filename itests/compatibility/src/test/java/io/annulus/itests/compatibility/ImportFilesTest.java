@@ -107,6 +107,16 @@ class ImportFilesTest {
     }
 
     @Test
+    void aRedisDumpWithAnExpiryIsRefusedBeforeTheFirstWrite() {
+        String dump = FIRST.repeat(3) + "{\"db\":0,\"key\":\"session\",\"ttl\":60,\"value\":1}";
+
+        String message = assertThrows(IOException.class, () -> load("latest", dump)).getMessage();
+
+        assertTrue(message.contains("'ttl'"), message);
+        assertEquals(List.of(), values("latest", "first"));
+    }
+
+    @Test
     void aFileThatChangesAfterTheCheckStopsTheImport() throws IOException {
         Path file = Files.writeString(directory.resolve("growing"), FIRST + FIRST);
         Progress touches = (keys, share) -> assertTrue(file.toFile().setLastModified(0));
