@@ -186,17 +186,32 @@ public interface Annulus {
 
     /**
      * Deletes all data of a keyspace in the whole cluster, leases included, and frees its disk space. It needs a majority of the voters and feature
-     * level 2. A node that is down or cut off deletes its data when it returns, including what it has
-     * acknowledged without a majority meanwhile. Operations on the keyspace fail for a moment.
+     * level 2. Every member must reply, because one that is cut off would go on acknowledging writes, and delete them when it returns. Operations on the
+     * keyspace fail for a moment.
      *
-     * @return the members that have not confirmed it yet; fails with an {@link IllegalStateException} if nothing was changed
+     * @return the members that have not confirmed it yet; fails with an {@link IllegalStateException} if nothing was changed, and with an {@link
+     *     OutcomeUnknownException} if a member was lost meanwhile
      */
     default CompletionStage<Set<NodeId>> truncate(String keyspace) {
+        return truncate(keyspace, Set.of());
+    }
+
+    /**
+     * As {@link #truncate(String)}, without waiting for some members.
+     *
+     * @param absent members that may be down or cut off; the writes that they acknowledge until they return are lost
+     */
+    default CompletionStage<Set<NodeId>> truncate(String keyspace, Set<NodeId> absent) {
         throw new UnsupportedOperationException("This implementation of Annulus cannot truncate keyspaces.");
     }
 
-    /** As {@link #truncate}, and no node serves the keyspace afterwards, whatever its configuration says. */
+    /** As {@link #truncate(String)}, and no node serves the keyspace afterwards, whatever its configuration says. */
     default CompletionStage<Set<NodeId>> dropKeyspace(String keyspace) {
+        return dropKeyspace(keyspace, Set.of());
+    }
+
+    /** As {@link #dropKeyspace(String)}, and accepts the loss that {@link #truncate(String, Set)} describes. */
+    default CompletionStage<Set<NodeId>> dropKeyspace(String keyspace, Set<NodeId> absent) {
         throw new UnsupportedOperationException("This implementation of Annulus cannot drop keyspaces.");
     }
 

@@ -2,6 +2,8 @@ package io.annulus.api.transfer;
 
 import io.annulus.api.GuaranteeNotMetException;
 import io.annulus.api.Keyspace;
+import io.annulus.api.Receipt;
+import io.annulus.api.UnavailableException;
 import io.annulus.api.bulk.Chunk;
 import io.annulus.api.bulk.Cursor;
 import io.annulus.api.bulk.StoredRecord;
@@ -96,15 +98,24 @@ public final class Export {
             partial.keep(0);
             format.begin(
                     partial.out(), new FileFormat.Origin(keyspace.settings().modeText(), work.startMillis));
-            Set<NodeId> hiding = Retries.standIns(progress, keyspace, acceptsMissing);
-            if (!hiding.isEmpty()) {
-                work.mayLackWrites = true;
-                progress.note("The file may lack writes, because nodes " + hiding
-                        + " do not reply or their hints are not delivered.");
-            }
+            Retries.standIns(progress, keyspace, acceptsMissing ? work::missWritesOf : Export::refuseBeside);
             work.awaitDeletes();
             return work.writeOrExplain(partial, Cursor.start()).keys();
         }
+    }
+
+    static void refuseBeside(Set<NodeId> hiding) {
+        throw new UnavailableException(
+                "The export could miss acknowledged writes, because nodes " + hiding
+                        + " do not reply or their hints are not delivered."
+                        + " Start them and run kv:hints --wait, or use kv:export --accept-missing (Export.runAcceptingMissing), which still needs a read quorum of every arc.",
+                Receipt.none(0));
+    }
+
+    private void missWritesOf(Set<NodeId> hiding) {
+        mayLackWrites = true;
+        progress.note("The file may lack writes, because nodes " + hiding
+                + " do not reply or their hints are not delivered.");
     }
 
     /** The values of other formats are imported as new writes. */

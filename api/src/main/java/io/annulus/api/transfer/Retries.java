@@ -3,9 +3,7 @@ package io.annulus.api.transfer;
 import io.annulus.api.AnnulusException;
 import io.annulus.api.Keyspace;
 import io.annulus.api.LimitExceededException;
-import io.annulus.api.Receipt;
 import io.annulus.api.StoreClosedException;
-import io.annulus.api.UnavailableException;
 import io.annulus.api.bulk.Chunk;
 import io.annulus.api.bulk.Cursor;
 import io.annulus.api.bulk.KeyResult;
@@ -21,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -61,19 +60,19 @@ final class Retries {
         }
     }
 
-    /** Each try waits for the writes from before the first one. Pauses measure that age, because a test cluster's time is virtual. */
-    static Set<NodeId> standIns(Progress progress, Keyspace keyspace, boolean acceptsMissing)
+    /**
+     * Each try waits for the writes from before the first one. Pauses measure that age, because a test cluster's time is virtual.
+     *
+     * @param onHiding gets the nodes that could hide a write, if there are any; it throws an {@link AnnulusException} to wait on
+     */
+    static void standIns(Progress progress, Keyspace keyspace, Consumer<Set<NodeId>> onHiding)
             throws InterruptedException {
         AtomicInteger pauses = new AtomicInteger();
-        return call(progress, () -> {
+        call(progress, () -> {
             Set<NodeId> hiding =
                     Blocking.await(keyspace.records().awaitStandIns(PAUSE.multipliedBy(pauses.getAndIncrement())));
-            if (!hiding.isEmpty() && !acceptsMissing) {
-                throw new UnavailableException(
-                        "The export could miss acknowledged writes, because nodes " + hiding
-                                + " do not reply or their hints are not delivered."
-                                + " Start them and run kv:hints --wait, or use kv:export --accept-missing (Export.runAcceptingMissing), which still needs a read quorum of every arc.",
-                        Receipt.none(0));
+            if (!hiding.isEmpty()) {
+                onHiding.accept(hiding);
             }
             return hiding;
         });

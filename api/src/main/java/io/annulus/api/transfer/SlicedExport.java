@@ -22,7 +22,7 @@ public final class SlicedExport {
     /** @throws io.annulus.api.AnnulusException if unreachable nodes and hints could hide a write, in 60 tries */
     public static SlicedExport begin(Keyspace keyspace, Progress progress) throws InterruptedException {
         Continuity continuity = new Continuity(keyspace, progress, "export");
-        Retries.standIns(progress, keyspace, false);
+        Retries.standIns(progress, keyspace, Export::refuseBeside);
         return new SlicedExport(keyspace, continuity, Retries.deletes(progress, keyspace));
     }
 

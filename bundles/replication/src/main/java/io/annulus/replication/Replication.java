@@ -52,10 +52,10 @@ public final class Replication {
         this.annulus = path.annulus;
         this.modes = new KeyspaceModes(environment.storage().system());
         this.histories = new KeyspaceHistories(environment.storage().system(), modes::modeOf, modes::isOfAProgram);
-        annulus.connect((keyspace, cause, done) -> {
+        annulus.connect((keyspace, cause, absent, done) -> {
             boolean isKnown = modes.modeOf(keyspace).isPresent()
                     || Definition.of(node.ring().agreed(), keyspace).isPresent();
-            GenerationChange change = new GenerationChange(node, path.generations, keyspace, cause, done);
+            GenerationChange change = new GenerationChange(node, path.generations, keyspace, cause, absent, done);
             path.used.prepareGeneration(keyspace, cause, values -> change.start(environment.rings(), values, isKnown));
         });
         annulus.connect(new KeyspaceCommands(node, environment.rings()));

@@ -28,6 +28,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * An in-memory cluster of nodes 1 to n on virtual time, with fault injection. A test receives it once all nodes serve and see each other as
@@ -242,14 +244,30 @@ public final class TestCluster implements AutoCloseable {
                 .settings()));
     }
 
-    /** Empties a keyspace as {@link Annulus#truncate} does, through the first node that runs. */
+    /** Empties a keyspace as {@link Annulus#truncate(String)} does, through the first node that runs. */
     public void truncate(String keyspace) {
         operate(annulus -> annulus.truncate(keyspace));
     }
 
-    /** Drops a keyspace as {@link Annulus#dropKeyspace} does, through the first node that runs. */
+    /** The same, and accepts the loss of what some nodes acknowledge until they return. */
+    public void truncate(String keyspace, int... absent) {
+        operate(annulus -> annulus.truncate(keyspace, idsOf(absent)));
+    }
+
+    /** Drops a keyspace as {@link Annulus#dropKeyspace(String)} does, through the first node that runs. */
     public void dropKeyspace(String keyspace) {
         operate(annulus -> annulus.dropKeyspace(keyspace));
+    }
+
+    /** The same, and accepts the loss of what some nodes acknowledge until they return. */
+    public void dropKeyspace(String keyspace, int... absent) {
+        operate(annulus -> annulus.dropKeyspace(keyspace, idsOf(absent)));
+    }
+
+    private Set<NodeId> idsOf(int[] numbers) {
+        return IntStream.of(numbers)
+                .mapToObj(number -> nodes.get(number).node().settings().node())
+                .collect(Collectors.toSet());
     }
 
     /** Lets leases be granted again as {@code kv:repair --holders-stopped} does, through the first node that runs. */

@@ -267,7 +267,7 @@ class TransferTest {
         source.crash(3);
         source.awaitDown(3);
 
-        assertEquals(ENTRIES.size(), Truncation.run(source.keyspace(name), Progress.NONE));
+        assertEquals(ENTRIES.size(), Truncation.runAcceptingMissing(source.keyspace(name), Progress.NONE));
         source.restart(3);
         source.awaitAllUp();
         source.crash(2);
@@ -296,7 +296,8 @@ class TransferTest {
     void aNodeThatMissedTwoTruncationsKeepsLaterWritesOverARestart() {
         source.crash(3);
         source.awaitDown(3);
-        List.of("causal", "latest").forEach(source::truncate);
+        assertThrows(IllegalStateException.class, () -> source.truncate("causal"));
+        List.of("causal", "latest").forEach(name -> source.truncate(name, 3));
         source.restart(3);
         source.advance(Duration.ofSeconds(5));
         List.of("causal", "latest").forEach(name -> source.keyspace(name)
@@ -320,6 +321,30 @@ class TransferTest {
                             .size(),
                     name);
         }
+    }
+
+    @Test
+    void aTruncationBesideAStoppedOwnerIsRefusedUnlessThatIsAccepted() throws InterruptedException {
+        Keyspace causal = source.keyspace("causal");
+        causal.put(new byte[] {'a'}, new byte[] {'1'}, WriteOptions.all())
+                .toCompletableFuture()
+                .join();
+        source.crash(2);
+        Progress virtual = new Progress() {
+            @Override
+            public void at(long keys, double share) {}
+
+            @Override
+            public void pause(Duration time) {
+                source.advance(time);
+            }
+        };
+
+        String refusal = assertThrows(UnavailableException.class, () -> Truncation.run(causal, virtual))
+                .getMessage();
+        assertTrue(refusal.contains("--accept-missing"), refusal);
+        Truncation.runAcceptingMissing(causal, virtual);
+        assertEquals(Map.of(), contents(source, "causal"));
     }
 
     @Test

@@ -369,18 +369,18 @@ public final class StoreAnnulus implements Annulus, Monitored {
     }
 
     @Override
-    public CompletionStage<Set<NodeId>> truncate(String keyspace) {
-        return begin(keyspace, Generation.Cause.TRUNCATED);
+    public CompletionStage<Set<NodeId>> truncate(String keyspace, Set<NodeId> absent) {
+        return begin(keyspace, Generation.Cause.TRUNCATED, Set.copyOf(absent));
     }
 
     @Override
-    public CompletionStage<Set<NodeId>> dropKeyspace(String keyspace) {
-        return begin(keyspace, Generation.Cause.DROPPED);
+    public CompletionStage<Set<NodeId>> dropKeyspace(String keyspace, Set<NodeId> absent) {
+        return begin(keyspace, Generation.Cause.DROPPED, Set.copyOf(absent));
     }
 
     @Override
     public CompletionStage<Set<NodeId>> reuseKeyspace(String keyspace) {
-        return begin(keyspace, Generation.Cause.REUSED);
+        return begin(keyspace, Generation.Cause.REUSED, Set.of());
     }
 
     @Override
@@ -398,9 +398,9 @@ public final class StoreAnnulus implements Annulus, Monitored {
         return run(commands.change(name, settings));
     }
 
-    private CompletionStage<Set<NodeId>> begin(String keyspace, Generation.Cause cause) {
+    private CompletionStage<Set<NodeId>> begin(String keyspace, Generation.Cause cause, Set<NodeId> absent) {
         Objects.requireNonNull(keyspace, "keyspace");
-        return run(completion -> generations.begin(keyspace, cause, completion));
+        return run(completion -> generations.begin(keyspace, cause, absent, completion));
     }
 
     private CompletionStage<Set<NodeId>> run(KeyspaceCommands.Command command) {

@@ -1,5 +1,6 @@
 package io.annulus.replication.truncate;
 
+import io.annulus.api.OutcomeUnknownException;
 import io.annulus.api.Receipt;
 import io.annulus.api.StoreClosedException;
 import io.annulus.api.cluster.NodeId;
@@ -27,39 +28,51 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** An operator's truncation or drop: has the ring begin a generation, and waits until the members that are up follow it. Used once, on the event loop. */
+/**
+ * An operator's truncation or drop: has the ring begin a generation, and waits until the members that are up follow it. A member that has missed the
+ * generation still acknowledges writes, and deletes them later. So every member that the operator has not named must reply before the vote, and must
+ * have the new ring before the change succeeds. Used once, on the event loop.
+ */
 public final class GenerationChange extends Underway {
     /** Starts changes on the event loop. */
     public interface Starter {
-        void begin(String keyspace, Generation.Cause cause, Completion<Set<NodeId>> completion);
+        void begin(String keyspace, Generation.Cause cause, Set<NodeId> absent, Completion<Set<NodeId>> completion);
     }
 
     private static final int LOOK_MILLIS = 100;
     private static final int REPLY_MILLIS = 1_000;
     private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(20);
+    private static final long PRESENCE_NANOS = TimeUnit.SECONDS.toNanos(3);
     private static final byte[] ANY_KEY = {0};
 
     private final NodeContext node;
     private final Generations generations;
     private final String keyspace;
     private final Generation.Cause cause;
+    private final Set<NodeId> absent;
     private final Completion<Set<NodeId>> completion;
     private final Set<RingMember> behind = new LinkedHashSet<>();
     private Generation before = Generation.FIRST;
     private long endNanos;
 
-    /** @param completion gets the members that have not confirmed it */
+    /**
+     * @param absent the members that may miss it
+     * @param completion gets the members that have not confirmed it
+     */
     public GenerationChange(
             NodeContext node,
             Generations generations,
             String keyspace,
             Generation.Cause cause,
+            Set<NodeId> absent,
             Completion<Set<NodeId>> completion) {
         this.node = node;
         this.generations = generations;
         this.keyspace = keyspace;
         this.cause = cause;
+        this.absent = absent;
         this.completion = completion;
     }
 
@@ -68,17 +81,44 @@ public final class GenerationChange extends Underway {
      * @param isKnown whether this node has ever served the keyspace
      */
     public void start(RingService rings, Function<Ring, AgreedValues> values, boolean isKnown) {
-        if (node.isClosed()) {
-            completion.onFailure(new StoreClosedException("The node is stopping.", Receipt.none(0)));
-            return;
-        }
-        Function<Ring, AgreedValues> change = ring -> NextHome.begin(next(ring, isKnown), values.apply(ring), keyspace);
-        rings.agree(change, Completions.then(completion, ring -> {
-            behind.addAll(ring.members());
-            endNanos = node.now() + PATIENCE_NANOS;
-            node.begin(this);
-            look(Generation.of(ring.agreed(), keyspace));
-        }));
+        new RollCall(node, awaited(node.ring().members()), 0, node.now() + PRESENCE_NANOS, silent -> {
+                    if (node.isClosed()) {
+                        completion.onFailure(new StoreClosedException("The node is stopping.", Receipt.none(0)));
+                    } else {
+                        rings.agree(
+                                ring -> NextHome.begin(next(ring, isKnown, silent), values.apply(ring), keyspace),
+                                Completions.then(completion, this::announce));
+                    }
+                })
+                .start();
+    }
+
+    /** Releasing a name deletes no data, because the drop has done that. */
+    private List<RingMember> awaited(List<RingMember> members) {
+        return members.stream()
+                .filter(member ->
+                        cause != Generation.Cause.REUSED && !node.isSelf(member) && !absent.contains(member.node()))
+                .toList();
+    }
+
+    private void announce(Ring ring) {
+        Generation generation = Generation.of(ring.agreed(), keyspace);
+        endNanos = node.now() + PATIENCE_NANOS;
+        new RollCall(node, awaited(ring.members()), generation.epoch(), endNanos, unaware -> {
+                    if (unaware.isEmpty()) {
+                        behind.addAll(ring.members());
+                        node.begin(this);
+                        look(generation);
+                    } else {
+                        completion.onFailure(new OutcomeUnknownException(
+                                "The " + (generation.isDropped() ? "drop" : "truncation") + " of keyspace '" + keyspace
+                                        + "' has begun and cannot be undone, but members " + unaware
+                                        + " have not confirmed it. It also deletes the writes that they acknowledge until then."
+                                        + " Do not use the keyspace before kv:status --check passes on them.",
+                                Receipt.none(0)));
+                    }
+                })
+                .start();
     }
 
     @Override
@@ -88,7 +128,7 @@ public final class GenerationChange extends Underway {
         }
     }
 
-    private Generation next(Ring ring, boolean isKnown) {
+    private Generation next(Ring ring, boolean isKnown, Set<NodeId> silent) {
         before = Generation.of(ring.agreed(), keyspace);
         List<Links.Link> links = new Links(ring.agreed()).of(keyspace);
         refuseIf(!isKnown && before.epoch() == 0, "does not exist on this node", "kv:keyspaces lists the keyspaces.");
@@ -105,6 +145,16 @@ public final class GenerationChange extends Underway {
                 ring.movement().isPresent(),
                 "is being moved by a topology change",
                 "Wait until kv:jobs shows its end.");
+        refuseIf(
+                !silent.isEmpty(),
+                "has members that do not reply: " + silent
+                        + ". If they still run, they acknowledge writes and delete them when they return",
+                "Bring them back, or accept that loss with --accept-absent "
+                        + Stream.concat(absent.stream(), silent.stream())
+                                .sorted()
+                                .map(NodeId::name)
+                                .collect(Collectors.joining(","))
+                        + " (in Java, pass the nodes as the second argument).");
         return new Generation(ring.epoch() + 1, node.time().estimateMillis(), cause);
     }
 

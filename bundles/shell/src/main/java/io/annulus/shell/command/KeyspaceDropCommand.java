@@ -34,6 +34,9 @@ public final class KeyspaceDropCommand extends NodeAction {
     @Option(name = "--confirm", description = "The name of the keyspace again.", valueToShowInHelp = "")
     String confirm;
 
+    @Option(name = "--accept-absent", description = Wipes.ACCEPT_ABSENT, valueToShowInHelp = "")
+    String absent;
+
     @Option(
             name = "--reuse",
             description = "Release the name of a keyspace that was dropped earlier, so that it can be used again.")
@@ -51,7 +54,10 @@ public final class KeyspaceDropCommand extends NodeAction {
             Wipes.confirm(keyspace, confirm);
             String source = node.annulus().keyspaceSources().getOrDefault(keyspace, "");
             String advice = source.endsWith(".cfg") ? " You can now remove " + source + " from every node." : "";
-            Wipes.await(node.annulus().dropKeyspace(keyspace), "Keyspace '" + keyspace + "' is dropped." + advice, out);
+            Wipes.await(
+                    node.annulus().dropKeyspace(keyspace, Wipes.absent(absent)),
+                    "Keyspace '" + keyspace + "' is dropped." + advice,
+                    out);
         }
     }
 }

@@ -20,10 +20,19 @@ public final class TruncateCommand extends KeyspaceAction {
     @Option(name = "--confirm", description = "The name of the keyspace again.", valueToShowInHelp = "")
     String confirm;
 
+    @Option(name = "--accept-absent", description = Wipes.ACCEPT_ABSENT, valueToShowInHelp = "")
+    String absent;
+
     @Option(
             name = "--key-by-key",
             description = "Delete one key after the other. This is slow, but keeps leases and reaches linked regions.")
     boolean keyByKey;
+
+    @Option(
+            name = "--accept-missing",
+            description =
+                    "With --key-by-key: go on although writes that only unreachable nodes or hints hold come back later.")
+    boolean acceptsMissing;
 
     @Override
     protected void run(Node node, PrintStream out) throws Exception {
@@ -31,10 +40,18 @@ public final class TruncateCommand extends KeyspaceAction {
         Wipes.confirm(keyspaceName, confirm);
         if (keyByKey) {
             long keys = withProgress(
-                    node, out, "Run the same command again.", progress -> Truncation.run(keyspace, progress));
+                    node,
+                    out,
+                    "Run the same command again.",
+                    progress -> acceptsMissing
+                            ? Truncation.runAcceptingMissing(keyspace, progress)
+                            : Truncation.run(keyspace, progress));
             out.println("Deleted " + keys + " keys of keyspace '" + keyspaceName + "'.");
         } else {
-            Wipes.await(node.annulus().truncate(keyspaceName), "Keyspace '" + keyspaceName + "' is empty.", out);
+            Wipes.await(
+                    node.annulus().truncate(keyspaceName, Wipes.absent(absent)),
+                    "Keyspace '" + keyspaceName + "' is empty.",
+                    out);
         }
     }
 }

@@ -7,11 +7,16 @@ import io.annulus.shell.Words;
 import java.io.PrintStream;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** What {@code kv:truncate} and {@code kv:keyspace-drop} share. */
 final class Wipes {
-    /** The vote, and the wait for the members. */
-    private static final int MOST_MILLIS = 40_000;
+    static final String ACCEPT_ABSENT =
+            "Members that may be down or cut off, separated by commas. The writes that they acknowledge until they return are lost.";
+
+    /** The vote, and the waits for the members. */
+    private static final int MOST_MILLIS = 45_000;
 
     private Wipes() {}
 
@@ -22,14 +27,20 @@ final class Wipes {
         }
     }
 
+    /** @param names null if the option was not given */
+    static Set<NodeId> absent(String names) {
+        return Stream.ofNullable(names)
+                .flatMap(list -> Stream.of(list.split(",")))
+                .map(name -> new NodeId(name.strip()))
+                .collect(Collectors.toSet());
+    }
+
     static void await(CompletionStage<Set<NodeId>> change, String result, PrintStream out)
             throws CommandException, InterruptedException {
         Set<NodeId> behind = Answers.await(change, MOST_MILLIS);
         out.println(result);
         if (!behind.isEmpty()) {
-            out.println(
-                    "These members have not confirmed it. They delete their data when they are back, including the writes that they acknowledge until then: "
-                            + Words.names(behind) + ".");
+            out.println("These members have not confirmed it yet: " + Words.names(behind) + ".");
         }
     }
 }

@@ -60,7 +60,7 @@ final class FillingDisks implements Procedure {
             fillAndFree(region, name);
         }
         enlarge(region.machines());
-        command(region, "drops " + name, annulus -> annulus.dropKeyspace(name));
+        command(region, "drops " + name, annulus -> Generations.drop(annulus, name));
         return isReady;
     }
 
@@ -114,8 +114,8 @@ final class FillingDisks implements Procedure {
     private boolean free(Region region, String name) {
         if (stage.oneIn(2)) {
             return stage.oneIn(2)
-                    ? command(region, "truncates " + name, annulus -> annulus.truncate(name))
-                    : command(region, "drops " + name, annulus -> annulus.dropKeyspace(name));
+                    ? command(region, "truncates " + name, annulus -> Generations.truncate(annulus, name))
+                    : command(region, "drops " + name, annulus -> Generations.drop(annulus, name));
         }
         String failures = onEachKey(region, name, (keyspace, key) -> keyspace.delete(TestData.key(key), WRITE));
         if (failures.contains(", the disk of")) {

@@ -7,11 +7,18 @@ import io.annulus.spi.ring.Generation;
 import io.annulus.testkit.wiring.SimulatedAnnulus;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Truncations and drops. The ledger reads their effect from the generation that each call's node knows. */
 final class Generations {
+
+    private static final Pattern ADVICE = Pattern.compile("--accept-absent (\\S+)");
 
     private final Stage stage;
 
@@ -19,12 +26,33 @@ final class Generations {
         this.stage = stage;
     }
 
+    static CompletionStage<Set<NodeId>> truncate(Annulus annulus, String keyspace) {
+        return insist(annulus.truncate(keyspace), absent -> annulus.truncate(keyspace, absent));
+    }
+
+    static CompletionStage<Set<NodeId>> drop(Annulus annulus, String keyspace) {
+        return insist(annulus.dropKeyspace(keyspace), absent -> annulus.dropKeyspace(keyspace, absent));
+    }
+
+    /** The operator accepts the loss on the members that a refusal names. */
+    private static CompletionStage<Set<NodeId>> insist(
+            CompletionStage<Set<NodeId>> plain, Function<Set<NodeId>, CompletionStage<Set<NodeId>>> accepting) {
+        return plain.exceptionallyCompose(failure -> {
+            Matcher advice = ADVICE.matcher(failure.toString());
+            return advice.find()
+                    ? accepting.apply(Stream.of(advice.group(1).split(","))
+                            .map(NodeId::new)
+                            .collect(Collectors.toSet()))
+                    : CompletableFuture.failedStage(failure);
+        });
+    }
+
     boolean truncate(Region region, Space space) {
-        return at(region, "truncates " + space, annulus -> annulus.truncate(space.keyspace));
+        return at(region, "truncates " + space, annulus -> truncate(annulus, space.keyspace));
     }
 
     boolean drop(Region region, Space space) {
-        boolean isDropped = at(region, "drops " + space, annulus -> annulus.dropKeyspace(space.keyspace));
+        boolean isDropped = at(region, "drops " + space, annulus -> drop(annulus, space.keyspace));
         stage.pause(0, 1_500);
         createDropped(region);
         return isDropped;
@@ -32,7 +60,7 @@ final class Generations {
 
     /** Afterwards, only the nodes with its file serve the keyspace. */
     void dropAndReuse(Region region, Space space) {
-        at(region, "drops " + space, annulus -> annulus.dropKeyspace(space.keyspace));
+        at(region, "drops " + space, annulus -> drop(annulus, space.keyspace));
         at(region, "reuses " + space, annulus -> annulus.reuseKeyspace(space.keyspace));
     }
 

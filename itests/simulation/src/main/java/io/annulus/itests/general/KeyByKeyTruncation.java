@@ -34,10 +34,11 @@ record KeyByKeyTruncation(Call call, Overwrites overwrites, List<Key> keys) {
                                     .succeed(result);
                             return result;
                         });
+            case "records" -> waiting.records();
             default -> throw new UnsupportedOperationException(method.getName());
         };
         try {
-            Truncation.run(
+            truncate(
                     (Keyspace) Proxy.newProxyInstance(
                             Keyspace.class.getClassLoader(), new Class<?>[] {Keyspace.class}, view),
                     new Progress() {
@@ -54,6 +55,14 @@ record KeyByKeyTruncation(Call call, Overwrites overwrites, List<Key> keys) {
                     });
         } catch (InterruptedException e) {
             call.stage().note(call + " gave up its truncation: " + e);
+        }
+    }
+
+    private void truncate(Keyspace view, Progress progress) throws InterruptedException {
+        if (keys.size() % 2 == 0) {
+            Truncation.run(view, progress);
+        } else {
+            Truncation.runAcceptingMissing(view, progress);
         }
     }
 

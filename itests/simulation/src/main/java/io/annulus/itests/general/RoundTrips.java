@@ -69,7 +69,7 @@ final class RoundTrips implements Procedure {
         region.desk()
                 .flatMap(SimulatedAnnulus::annulus)
                 .filter(annulus -> annulus.keyspace(name).isPresent())
-                .ifPresent(annulus -> stage.command("OPERATOR drops " + name, () -> annulus.dropKeyspace(name)));
+                .ifPresent(annulus -> stage.command("OPERATOR drops " + name, () -> Generations.drop(annulus, name)));
         return isDone;
     }
 

@@ -60,7 +60,7 @@ class CoverageTest {
         Map<String, String> commands = Map.of("kv:truncate", truncate, "kv:drain", truncate, "kv:new", truncate);
 
         Stream<String> undrawn =
-                CommandEffects.undrawn(commands, Set.of("Annulus.truncate(String)", "Annulus.drain(int)"));
+                CommandEffects.undrawn(commands, Set.of("Annulus.truncate(String,Set)", "Annulus.drain(int)"));
 
         assertEquals(
                 List.of("kv:drain", "kv:new"),

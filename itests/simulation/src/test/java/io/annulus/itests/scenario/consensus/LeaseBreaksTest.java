@@ -22,6 +22,7 @@ import io.annulus.simulator.SimulatedNode;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -60,7 +61,7 @@ class LeaseBreaksTest {
         cluster.node(3).crash();
         cluster.seconds(5);
 
-        cluster.await(cluster.annulus(1).truncate(NAME));
+        cluster.await(cluster.annulus(1).truncate(NAME, Set.of(cluster.id(3))));
 
         assertTrue(cluster.acquire(1, "other", SHORT, Duration.ZERO).isPresent());
     }
@@ -71,7 +72,7 @@ class LeaseBreaksTest {
         Lease first = hold(cluster, 3, LONG);
         cluster.isolate(3);
         cluster.seconds(5);
-        cluster.await(cluster.annulus(1).truncate(NAME));
+        cluster.await(cluster.annulus(1).truncate(NAME, Set.of(cluster.id(3))));
         List.of(1, 2).forEach(node -> cluster.node(node).crash());
         List.of(1, 2).forEach(node -> cluster.node(node).restart());
         cluster.seconds(5);
@@ -226,7 +227,7 @@ class LeaseBreaksTest {
         SimulatedRing cluster = formed(3);
         Lease first = hold(cluster, 3, LONGEST);
         cluster.isolate(3);
-        cluster.annulus(1).truncate(NAME);
+        cluster.annulus(1).truncate(NAME, Set.of(cluster.id(3)));
         long epoch = cluster.ring(1).epoch();
         cluster.until(() -> cluster.ring(1).epoch() > epoch);
         cluster.repairs(1, Repairs::confirmHoldersStopped);

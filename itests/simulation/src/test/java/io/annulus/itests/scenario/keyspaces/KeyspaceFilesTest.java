@@ -35,6 +35,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -185,7 +186,7 @@ class KeyspaceFilesTest {
             nodes.world.after(
                     Duration.ofMillis(millis), () -> nodes.keyspace(2).put(bytes("k1"), bytes("during the drop")));
         }
-        nodes.await(nodes.annulus(1).dropKeyspace(NAME));
+        nodes.await(nodes.annulus(1).dropKeyspace(NAME, Set.of(nodes.id(3))));
         nodes.await(nodes.annulus(1).reuseKeyspace(NAME));
 
         edit(nodes, THREE, 3, 1, 2);
@@ -209,10 +210,10 @@ class KeyspaceFilesTest {
         if (isAway) {
             nodes.node(3).kill();
         }
-        nodes.await(nodes.annulus(1).dropKeyspace(NAME));
+        nodes.await(nodes.annulus(1).dropKeyspace(NAME, Set.of(nodes.id(3))));
         nodes.await(nodes.annulus(isAway ? 1 : 3).reuseKeyspace(NAME));
         if (isAway) {
-            nodes.await(nodes.annulus(1).truncate(NAME));
+            nodes.await(nodes.annulus(1).truncate(NAME, Set.of(nodes.id(3))));
             nodes.node(3).restart();
             awaitReady(nodes);
         }

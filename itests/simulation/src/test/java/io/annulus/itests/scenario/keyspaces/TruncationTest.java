@@ -8,22 +8,28 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.annulus.api.Annulus;
 import io.annulus.api.ReadOptions;
 import io.annulus.api.ReadResult;
 import io.annulus.api.WriteOptions;
 import io.annulus.api.bulk.Cursor;
 import io.annulus.api.bulk.KeyResult;
 import io.annulus.api.bulk.StoredRecord;
+import io.annulus.api.cluster.NodeId;
 import io.annulus.api.storage.TableFigures;
 import io.annulus.itests.simulation.StoreKind;
 import io.annulus.rig.sim.SimulatedRing;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class TruncationTest {
 
@@ -43,7 +49,8 @@ class TruncationTest {
         cluster.node(3).crash();
         cluster.world.network().heal();
 
-        assertEquals(Set.of(cluster.id(3)), cluster.await(cluster.annulus(1).truncate(KEYSPACE)));
+        assertEquals(
+                Set.of(cluster.id(3)), cluster.await(cluster.annulus(1).truncate(KEYSPACE, Set.of(cluster.id(3)))));
         cluster.put(2, "later", "value", WriteOptions.quorum());
         cluster.restart(3);
 
@@ -56,6 +63,50 @@ class TruncationTest {
             assertEquals(Set.of("later"), cluster.table(node).keys());
             cluster.until("the files of n" + node + " to go", () -> storedBytes(cluster, node) < VALUE_BYTES);
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false,0", "false,10", "true,0", "true,10"})
+    void membersThatAreCutOffKeepTheirWritesUnlessEachIsNamed(boolean drops, int secondsSinceCut) {
+        SimulatedRing cluster = SimulatedRing.of(5).start();
+        cluster.put(1, "old", "value", WriteOptions.all());
+        cluster.world.network().partition(cluster.machines(List.of(1, 2, 3)), cluster.machines(List.of(4, 5)));
+        cluster.seconds(secondsSinceCut);
+        Annulus annulus = cluster.annulus(1);
+
+        for (Set<NodeId> named : List.of(Set.<NodeId>of(), Set.of(cluster.id(4)))) {
+            assertFails(
+                    () -> cluster.await(
+                            drops ? annulus.dropKeyspace(KEYSPACE, named) : annulus.truncate(KEYSPACE, named)),
+                    "--accept-absent " + cluster.id(4) + "," + cluster.id(5) + " ");
+        }
+        cluster.seconds(10);
+        cluster.put(4, "new", "value", WriteOptions.defaults());
+        cluster.world.network().heal();
+        cluster.seconds(60);
+
+        assertEquals("value", cluster.get(1, "old"));
+        assertEquals("value", cluster.get(1, "new"));
+    }
+
+    @Test
+    void aTruncationDoesNotSucceedWhileAMemberHasMissedIt() {
+        int unknown = 0;
+        for (int micros = 0; micros < 20_000; micros += 1_000) {
+            SimulatedRing cluster = SimulatedRing.of(3).start();
+            CompletableFuture<Set<NodeId>> truncation =
+                    cluster.annulus(1).truncate(KEYSPACE).toCompletableFuture();
+            cluster.world.after(Duration.ofNanos(micros * 1_000L), () -> cluster.isolate(3));
+            cluster.until("the result", truncation::isDone);
+
+            Throwable failure = truncation.handle((behind, thrown) -> thrown).join();
+            if (failure == null) {
+                assertEquals(cluster.ring(1).epoch(), cluster.ring(3).epoch(), micros + " us");
+            } else if (failure.getMessage().contains("have not confirmed")) {
+                unknown++;
+            }
+        }
+        assertTrue(unknown > 0);
     }
 
     @Test
