@@ -35,13 +35,9 @@ public final class AnnulusAggregationRepository extends ServiceSupport
     private volatile int maximumRedeliveries;
     private volatile String deadLetterUri;
 
-    /**
-     * As {@link #AnnulusAggregationRepository(Keyspace, String, String, Duration)} with a lease time of 10 s. But a completed group that cannot be stored
-     * is sent without recovery, unless you call {@code setUseRecovery(true)}.
-     */
+    /** As {@link #AnnulusAggregationRepository(Keyspace, String, String, Duration)} with a lease time of 10 s. */
     public AnnulusAggregationRepository(Keyspace keyspace, String name, String allowed) {
-        this(keyspace, name, allowed, Duration.ofSeconds(10));
-        recovery.deliveries().setRecoveryRequired(false);
+        this(keyspace, name, allowed, Claim.DEFAULT_LEASE);
     }
 
     /**
@@ -56,7 +52,6 @@ public final class AnnulusAggregationRepository extends ServiceSupport
     public AnnulusAggregationRepository(Keyspace keyspace, String name, String allowed, Duration leaseTime) {
         this.store = new GroupStore(keyspace, name, allowed, Claim.checkedMillis(leaseTime));
         this.recovery = new Recovery(store, this, tasks);
-        recovery.deliveries().setRecoveryRequired(true);
     }
 
     @Override
@@ -69,7 +64,7 @@ public final class AnnulusAggregationRepository extends ServiceSupport
     public Exchange add(CamelContext context, String key, Exchange before, Exchange after) {
         tasks.write(() -> {
             byte[] encoded = store.format().encode(after);
-            if (recovery.deliveries().isRecoveryRequired()) {
+            if (useRecovery) {
                 store.requireRoomToComplete(key, encoded);
             }
             store.replaceOpen(key, before == null ? 0 : GroupStore.versionOf(before), Optional.of(encoded));
@@ -174,7 +169,6 @@ public final class AnnulusAggregationRepository extends ServiceSupport
     @Override
     public void setUseRecovery(boolean useRecovery) {
         this.useRecovery = useRecovery;
-        recovery.deliveries().setRecoveryRequired(useRecovery);
     }
 
     @Override

@@ -27,6 +27,7 @@ public final class AnnulusIdempotentRepository extends ServiceSupport implements
     private final Entries entries;
     private final long ttlMillis;
     private final Optional<ClaimedIds> claimed;
+    private final MissedIds missed = new MissedIds();
 
     /** With an id, the exchange property that says whether the exchange has added that id. */
     private final String addedProperty;
@@ -37,21 +38,17 @@ public final class AnnulusIdempotentRepository extends ServiceSupport implements
      */
     private final Map<String, byte[]> undecided = new LinkedHashMap<>();
 
-    /**
-     * A repository that keeps an id even if its node dies during the exchange, so the redelivered message is dropped.
-     *
-     * @param name shared by the repositories that share their ids; 1 to 100 letters, digits, '.', '_' or '-'
-     * @param expiry for how long an id is kept after it was added, 1 s to 36,500 days
-     * @throws IllegalArgumentException if the keyspace is not linearizable, or an argument is out of range
-     */
+    /** As {@link #AnnulusIdempotentRepository(Keyspace, String, Duration, Duration)} with a lease time of 10 s. */
     public AnnulusIdempotentRepository(Keyspace keyspace, String name, Duration expiry) {
-        this(keyspace, name, expiry, Optional.empty());
+        this(keyspace, name, expiry, Claim.DEFAULT_LEASE);
     }
 
     /**
      * A repository that frees an id whose node dies between {@link #add} and {@link #confirm}. A call that finds the unconfirmed id of another node
      * waits until that node shows that it lives, or the id is free. The expiry counts from the confirmation.
      *
+     * @param name shared by the repositories that share their ids; 1 to 100 letters, digits, '.', '_' or '-'
+     * @param expiry for how long an id is kept, 1 s to 36,500 days
      * @param leaseTime for how long an unconfirmed id outlives its node, 1 s to 12 hours. It is renewed, so an exchange may take longer.
      * @throws IllegalArgumentException if the keyspace is not linearizable, or an argument is out of range
      */
@@ -69,9 +66,19 @@ public final class AnnulusIdempotentRepository extends ServiceSupport implements
         this.addedProperty = "AnnulusIdAdded/" + name + "/";
     }
 
+    /**
+     * A repository that keeps an id from {@link #add} on, without a confirmation. If its node dies during the exchange, the redelivered message is
+     * dropped, and so is lost.
+     *
+     * @throws IllegalArgumentException as the constructors do
+     */
+    public static AnnulusIdempotentRepository atMostOnce(Keyspace keyspace, String name, Duration expiry) {
+        return new AnnulusIdempotentRepository(keyspace, name, expiry, Optional.empty());
+    }
+
     @Override
     public boolean add(Exchange exchange, String key) {
-        boolean isAdded = add(key);
+        boolean isAdded = claimed.map(ids -> ids.add(key)).orElseGet(() -> addConfirmed(key));
         if (exchange != null && claimed.isPresent()) {
             exchange.setProperty(
                     addedProperty + key, isAdded || exchange.getProperty(addedProperty + key, false, Boolean.class));
@@ -82,9 +89,14 @@ public final class AnnulusIdempotentRepository extends ServiceSupport implements
         return isAdded;
     }
 
+    /** After a {@link #contains(String)} that missed the id, it also confirms, because a consumer that is not eager adds an id when it is done. */
     @Override
     public boolean add(String key) {
-        return claimed.map(ids -> ids.add(key)).orElseGet(() -> addConfirmed(key));
+        boolean isAdded = add(null, key);
+        if (missed.remove(key) && isAdded) {
+            confirm(key);
+        }
+        return isAdded;
     }
 
     private boolean addConfirmed(String key) {
@@ -108,6 +120,15 @@ public final class AnnulusIdempotentRepository extends ServiceSupport implements
 
     @Override
     public boolean contains(String key) {
+        boolean isPresent = contains(null, key);
+        if (!isPresent) {
+            missed.add(key);
+        }
+        return isPresent;
+    }
+
+    @Override
+    public boolean contains(Exchange exchange, String key) {
         return claimed.map(ids -> ids.contains(key))
                 .orElseGet(() -> entries.get(key).value().isPresent());
     }
@@ -134,7 +155,7 @@ public final class AnnulusIdempotentRepository extends ServiceSupport implements
         return isDuplicate(exchange, key) || confirm(key);
     }
 
-    /** Keeps the id until its expiry. Without a lease time, {@link #add} has done that already. */
+    /** Keeps the id until its expiry. In a repository of {@link #atMostOnce}, {@link #add} has done that already. */
     @Override
     public boolean confirm(String key) {
         claimed.ifPresent(ids -> ids.confirm(key));

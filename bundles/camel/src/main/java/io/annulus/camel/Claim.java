@@ -20,6 +20,8 @@ import org.slf4j.LoggerFactory;
  * holder. It is renewed on the store's callback threads. Thread-safe.
  */
 final class Claim {
+    static final Duration DEFAULT_LEASE = Duration.ofSeconds(10);
+
     private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(Claim.class));
     private static final char FORMAT = '?';
     private static final int RENEWALS_PER_LEASE = 5;

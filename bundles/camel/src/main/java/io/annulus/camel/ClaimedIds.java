@@ -39,7 +39,7 @@ final class ClaimedIds {
         if (held.size() >= MOST_HELD) {
             throw new IllegalStateException(
                     "The id '" + key + "' was not added, because " + MOST_HELD
-                            + " ids are neither confirmed nor removed. If the caller never confirms, create the repository without a lease time.");
+                            + " ids are neither confirmed nor removed. If the caller never confirms, create the repository with atMostOnce.");
         }
         checkTtl(key);
         Claim claim = new Claim(entries, key, leaseMillis);

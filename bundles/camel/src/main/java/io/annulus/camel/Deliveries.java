@@ -38,38 +38,25 @@ final class Deliveries {
     private final Consumer<CompletedGroup> onFailure;
     private final Map<String, Delivery> byExchange = new ConcurrentHashMap<>();
 
-    /** Set before the routes start, and read by their threads. */
-    private volatile boolean isRecoveryRequired;
-
     Deliveries(GroupStore store, AggregatorTasks tasks, Consumer<CompletedGroup> onFailure) {
         this.store = store;
         this.tasks = tasks;
         this.onFailure = onFailure;
     }
 
-    /** Whether a completed group that cannot be stored is refused. Programs for 79e56a9a rely on it being sent. */
-    boolean isRecoveryRequired() {
-        return isRecoveryRequired;
-    }
-
-    void setRecoveryRequired(boolean isRequired) {
-        isRecoveryRequired = isRequired;
-    }
-
     /** Completes an open group, with an exchange that Camel is about to send. */
     void complete(String key, long version, Exchange exchange) {
-        firstDelivery(key, exchange)
-                .ifPresentOrElse(
-                        group -> begin(new Delivery(group, store.complete(group, version), exchange)),
-                        () -> store.replaceOpen(key, version, Optional.empty()));
+        CompletedGroup group = firstDelivery(key, exchange);
+        begin(new Delivery(group, store.complete(group, version), exchange));
     }
 
     /** Stores a group that was never open. */
     void insert(String key, Exchange exchange) {
-        tasks.write(() -> firstDelivery(key, exchange).ifPresent(group -> {
+        tasks.write(() -> {
+            CompletedGroup group = firstDelivery(key, exchange);
             store.insert(group);
             begin(new Delivery(group, true, exchange));
-        }));
+        });
     }
 
     /** Empty if another node was faster. */
@@ -92,24 +79,13 @@ final class Deliveries {
         all().forEach(Delivery::stop);
     }
 
-    private Optional<CompletedGroup> firstDelivery(String key, Exchange exchange) {
+    private CompletedGroup firstDelivery(String key, Exchange exchange) {
         requireRoom(key);
         // Camel confirms by this id, and a crash below feature level 4 can leave two groups with the same one.
         if (byExchange.containsKey(exchange.getExchangeId())) {
             exchange.setExchangeId(exchange.getContext().getUuidGenerator().generateUuid());
         }
-        try {
-            return Optional.of(store.snapshot(key, exchange).taken());
-        } catch (RuntimeException e) {
-            if (isRecoveryRequired) {
-                throw e;
-            }
-            LOG.warn(
-                    "The completed group '{}' is sent without recovery. Call setUseRecovery(true) to refuse such a group. {}",
-                    key,
-                    e.getMessage());
-            return Optional.empty();
-        }
+        return store.snapshot(key, exchange).taken();
     }
 
     private Delivery begin(Delivery delivery) {

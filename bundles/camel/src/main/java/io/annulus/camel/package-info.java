@@ -14,7 +14,7 @@
  * completed group   0xc2, UUID (16 bytes), u8 waiting, i32 deliveries, i32 length and correlation key, i32 length and exchange id, exchange
  * </pre>
  */
-@Version("0.2.0")
+@Version("0.3.0")
 package io.annulus.camel;
 
 import org.osgi.annotation.versioning.Version;

@@ -14,7 +14,7 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
 
-/** Logs a report on the leader, at most once for each second. Its Camel context runs while the keyspace is served. */
+/** Logs a report on the leader, once for each second. Its Camel context runs while the keyspace is served. */
 @Component(service = {})
 public final class ReportRoute {
     private final CamelContext camel;
@@ -23,7 +23,6 @@ public final class ReportRoute {
     public ReportRoute(BundleContext bundle, @Reference(target = "(kv.keyspace=camel)") Keyspace keyspace)
             throws Exception {
         AnnulusClusterService cluster = new AnnulusClusterService(keyspace);
-        // A timer never redelivers, so these ids need no lease time.
         AnnulusIdempotentRepository reported =
                 new AnnulusIdempotentRepository(keyspace, "reports", Duration.ofHours(1));
         camel = new OsgiDefaultCamelContext(bundle);

@@ -201,14 +201,14 @@ class AggregatorRecoveryTest extends WithAggregators {
     }
 
     @Test
-    void repositoryWithoutALeaseTimeSendsAGroupThatCannotBeStored() throws Exception {
+    void shortConstructorAlsoRefusesAGroupThatCannotBeStored() throws Exception {
         AnnulusAggregationRepository groups = new AnnulusAggregationRepository(keyspace(1), "groups", "");
-        send(
-                node(groups, AggregationStrategies.useLatest(), each -> each.completionSize(2)
-                        .process(target)),
-                "a",
-                Optional.of("b"));
-        assertDelivered("Optional[b]");
+        CamelContext camel = node(groups, AggregationStrategies.useLatest(), each -> each.completionSize(2)
+                .process(target));
+        send(camel, "a");
+        assertThrows(CamelExecutionException.class, () -> send(camel, Optional.of("b")));
+        send(camel, "c");
+        assertDelivered("c");
     }
 
     @Test

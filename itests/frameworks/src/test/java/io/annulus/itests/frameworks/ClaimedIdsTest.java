@@ -45,6 +45,22 @@ class ClaimedIdsTest extends OnThreeNodes {
     }
 
     @Test
+    void shortConstructorFreesTheIdOfANodeThatDied() {
+        assertTrue(new AnnulusIdempotentRepository(keyspace(1), "orders", Duration.ofDays(1)).add("a"));
+        cluster.crash(1);
+        assertTrue(new AnnulusIdempotentRepository(keyspace(2), "orders", Duration.ofDays(1)).add("a"));
+    }
+
+    @Test
+    void consumerThatIsNotEagerNeedsNoConfirmation() {
+        assertFalse(first.contains("a"));
+        assertTrue(first.add("a"));
+        cluster.crash(1);
+        cluster.advance(LEASE);
+        assertTrue(second.contains("a"));
+    }
+
+    @Test
     void livingNodeKeepsItsIdAndAConfirmedOneOutlivesIt() {
         assertTrue(first.add("a"));
         cluster.advance(LEASE);
@@ -127,7 +143,8 @@ class ClaimedIdsTest extends OnThreeNodes {
                     .join();
         }
         assertFalse(second.add("id"));
-        assertFalse(new AnnulusIdempotentRepository(keyspace(3), "orders", LEASE).add("id?"));
+        assertFalse(AnnulusIdempotentRepository.atMostOnce(keyspace(3), "orders", LEASE)
+                .add("id?"));
         assertTrue(second.add("id?"));
     }
 

@@ -161,7 +161,7 @@ final class Member {
         RouteBuilder.addRoutes(camel, routes -> routes.from("direct:in")
                 .errorHandler(routes.noErrorHandler())
                 .idempotentConsumer(
-                        routes.body(), new AnnulusIdempotentRepository(keyspace, "ids", Duration.ofHours(1)))
+                        routes.body(), AnnulusIdempotentRepository.atMostOnce(keyspace, "ids", Duration.ofHours(1)))
                 .process(exchange ->
                         JOURNAL.append("passed", number, exchange.getMessage().getBody(Integer.class))));
         camel.start();

@@ -153,7 +153,7 @@ class RepositoriesTest extends OnThreeNodes {
     }
 
     private IdempotentRepository ids(int node, String name) {
-        return new AnnulusIdempotentRepository(keyspace(node), name, Duration.ofSeconds(30));
+        return AnnulusIdempotentRepository.atMostOnce(keyspace(node), name, Duration.ofSeconds(30));
     }
 
     private AnnulusAggregationRepository groups(int node, String allowed) {
