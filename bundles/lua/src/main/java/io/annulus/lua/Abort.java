@@ -14,6 +14,11 @@ final class Abort extends Error {
         this(new ScriptRefusedException(message));
     }
 
+    /** For a part of Redis' Lua that this one lacks. An ordinary error would keep the script's earlier writes, or be caught. */
+    static Abort missing(String what) {
+        return new Abort("The script uses " + what + ", which Annulus does not have.");
+    }
+
     RuntimeException reason() {
         return (RuntimeException) getCause();
     }

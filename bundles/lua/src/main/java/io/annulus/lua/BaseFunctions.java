@@ -66,11 +66,7 @@ final class BaseFunctions {
         LuaValue value = args.checkvalue(1);
         int base = args.optint(2, 10);
         args.argcheck(base >= 2 && base <= 36, 2, "base out of range");
-        if (base != 10) {
-            return (base == 16 ? Strings.of(Strings.text(value).replaceFirst("^0[xX]", "")) : Strings.check(value))
-                    .tonumber(base);
-        }
-        return Numbers.of(value);
+        return base == 10 ? Numbers.of(value) : Numbers.parseUnsigned(Strings.text(value), base);
     }
 
     private static LuaValue toText(LuaValue value) {

@@ -72,6 +72,10 @@ final class Conversions {
             Run.meter().charge(2 * Meter.OBJECT_BYTES);
             return new Reply.Versioned(Reply.of(text), Reply.line(',', text));
         }
+        if (field(table, "big_number").isPresent()
+                || table.rawget("verbatim_string").istable()) {
+            throw Abort.missing("a reply with big_number or verbatim_string");
+        }
         LuaValue map = table.rawget("map");
         if (map.istable()) {
             return aggregate('%', Table.keysOf(map).stream().flatMap(key -> Stream.of(key, map.rawget(key))), depth);

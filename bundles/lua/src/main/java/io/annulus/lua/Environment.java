@@ -9,8 +9,18 @@ import org.luaj.vm2.LuaValue;
 
 /** The global variables of one run. As in Redis, a script can neither set one nor read one that does not exist. */
 final class Environment extends Globals {
-    private static final Set<String> ONLY_IN_REDIS =
-            Set.of("coroutine", "load", "loadstring", "getfenv", "setfenv", "os");
+    private static final Set<String> ONLY_IN_REDIS = Set.of(
+            "coroutine",
+            "load",
+            "loadstring",
+            "getfenv",
+            "setfenv",
+            "os",
+            "gcinfo",
+            "newproxy",
+            "arg",
+            "__redis__err__handler",
+            "__server__err__handler");
     private static final Library SHARED = libraries();
 
     private static Library libraries() {
@@ -33,8 +43,16 @@ final class Environment extends Globals {
                         new Library()
                                 .with("encode", JsonWriter::encode)
                                 .with("decode", JsonReader::decode)
-                                .with("null", JsonReader.NULL))
-                .with("cmsgpack", new Library().with("pack", MessagePack::pack).with("unpack", MessagePack::unpack))
+                                .with("null", JsonReader.NULL)
+                                .lacking(
+                                        "new _NAME _VERSION encode_keep_buffer encode_max_depth encode_number_precision encode_sparse_array encode_invalid_numbers"
+                                                + " decode_max_depth decode_invalid_numbers decode_array_with_array_mt"))
+                .with(
+                        "cmsgpack",
+                        new Library()
+                                .with("pack", MessagePack::pack)
+                                .with("unpack", MessagePack::unpack)
+                                .lacking("unpack_one unpack_limit _NAME _VERSION _COPYRIGHT _DESCRIPTION"))
                 .with("redis", redis)
                 .with("server", redis);
     }
@@ -59,7 +77,7 @@ final class Environment extends Globals {
         }
         String name = Strings.line(key);
         if (ONLY_IN_REDIS.contains(name)) {
-            throw new Abort("The script uses '" + name + "', which Annulus does not have.");
+            throw Abort.missing("'" + name + "'");
         }
         throw new LuaError("Script attempted to access nonexistent global variable '" + name + "'");
     }

@@ -42,6 +42,9 @@ record Format(String flags, int width, int precision, char conversion) {
     }
 
     private String print(LuaValue value) {
+        if (flags.contains("#") && "efg".indexOf(conversion) >= 0) {
+            throw Abort.missing("the flag '#' in the format of a fraction");
+        }
         return switch (conversion) {
             case 'c' -> padded(Character.toString(value.checkint() & 0xff));
             case 's' -> {

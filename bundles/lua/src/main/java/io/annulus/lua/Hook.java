@@ -3,9 +3,11 @@ package io.annulus.lua;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
+import java.util.stream.Stream;
 import org.luaj.vm2.Buffer;
 import org.luaj.vm2.Lua;
 import org.luaj.vm2.LuaClosure;
+import org.luaj.vm2.LuaString;
 import org.luaj.vm2.LuaValue;
 import org.luaj.vm2.Prototype;
 import org.luaj.vm2.Varargs;
@@ -16,11 +18,18 @@ final class Hook extends DebugLib {
     /** Lists of arguments up to this length are bounded by the depth of calls. */
     private static final int FREE_VALUES = 8;
 
+    /** In Lua 5.1, a function with {@code ...} has a variable of this name, which hides any outer one. */
+    private static final LuaString IMPLICIT_ARGUMENTS = valueOf("arg");
+
     private static final Runnable NOTHING = () -> {};
 
     private record Frame(Prototype code, LuaValue[] registers) {
         LuaValue operand(int index) {
             return Lua.ISK(index) ? code.k[Lua.INDEXK(index)] : registers[index];
+        }
+
+        void setOperand(int index, LuaValue value) {
+            (Lua.ISK(index) ? code.k : registers)[Lua.INDEXK(index)] = value;
         }
     }
 
@@ -41,6 +50,10 @@ final class Hook extends DebugLib {
     @Override
     public void onCall(LuaClosure closure, Varargs varargs, LuaValue[] registers) {
         Meter.checkDepth(frames.size() + 1);
+        if (closure.p.is_vararg != 0
+                && Stream.of(closure.p.upvalues).anyMatch(outer -> IMPLICIT_ARGUMENTS.equals(outer.name))) {
+            throw Abort.missing("'arg'");
+        }
         Arrays.fill(registers, closure.p.numparams, registers.length, NIL);
         frames.push(new Frame(closure.p, registers));
     }
@@ -74,6 +87,7 @@ final class Hook extends DebugLib {
             case Lua.OP_ADD, Lua.OP_SUB, Lua.OP_MUL, Lua.OP_DIV, Lua.OP_MOD, Lua.OP_POW ->
                 calculate(frame, instruction, frame.operand(Lua.GETARG_C(instruction)));
             case Lua.OP_UNM -> calculate(frame, instruction, ZERO);
+            case Lua.OP_LT, Lua.OP_LE -> compare(frame, Lua.GETARG_B(instruction), Lua.GETARG_C(instruction));
             case Lua.OP_CONCAT -> concatenate(frame.registers, Lua.GETARG_B(instruction), Lua.GETARG_C(instruction));
             case Lua.OP_CLOSURE ->
                 meter.charge(Meter.OBJECT_BYTES * (1L + frame.code.p[Lua.GETARG_Bx(instruction)].upvalues.length));
@@ -89,6 +103,18 @@ final class Hook extends DebugLib {
     private void calculate(Frame frame, int instruction, LuaValue right) {
         Arithmetic.ofStrings(Lua.GET_OPCODE(instruction), frame.operand(Lua.GETARG_B(instruction)), right)
                 .ifPresent(result -> replaceResult(frame, instruction, result));
+    }
+
+    /** Has the interpreter compare two numbers in place of two strings. */
+    private void compare(Frame frame, int left, int right) {
+        if (frame.operand(left) instanceof LuaString first && frame.operand(right) instanceof LuaString second) {
+            frame.setOperand(left, valueOf(Strings.compare(first, second)));
+            frame.setOperand(right, ZERO);
+            correction = () -> {
+                frame.setOperand(left, first);
+                frame.setOperand(right, second);
+            };
+        }
     }
 
     /** Takes effect before the next instruction. */

@@ -1,6 +1,8 @@
 package io.annulus.lua;
 
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.luaj.vm2.LuaError;
@@ -11,6 +13,7 @@ import org.luaj.vm2.lib.VarArgFunction;
 
 /** A table that all runs share and none can change. */
 final class Library extends LuaTable {
+    private final Set<LuaValue> onlyInRedis = new HashSet<>();
 
     static LuaValue function(Function<Varargs, Varargs> body) {
         return new VarArgFunction() {
@@ -49,6 +52,21 @@ final class Library extends LuaTable {
     Library with(LuaValue source, String names) {
         Stream.of(names.split(" ")).forEach(name -> with(name, source.get(name).checknotnil()));
         return this;
+    }
+
+    /** Names the members that Redis has and this library lacks. */
+    Library lacking(String names) {
+        Stream.of(names.split(" ")).map(LuaValue::valueOf).forEach(onlyInRedis::add);
+        return this;
+    }
+
+    @Override
+    public LuaValue rawget(LuaValue key) {
+        LuaValue member = super.rawget(key);
+        if (member.isnil() && onlyInRedis.contains(key)) {
+            throw Abort.missing("'" + key.tojstring() + "'");
+        }
+        return member;
     }
 
     @Override

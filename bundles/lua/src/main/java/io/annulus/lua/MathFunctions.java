@@ -3,7 +3,6 @@ package io.annulus.lua;
 import static org.luaj.vm2.LuaValue.valueOf;
 
 import java.util.HexFormat;
-import java.util.Random;
 import java.util.function.Function;
 import java.util.function.IntBinaryOperator;
 import java.util.stream.IntStream;
@@ -16,6 +15,11 @@ import org.luaj.vm2.lib.jse.JseMathLib;
 final class MathFunctions {
     private static final String FROM_LUAJ =
             "abs acos asin atan atan2 ceil cos cosh deg exp floor frexp log max min modf pow rad sin sinh sqrt tan tanh";
+
+    /** Redis has the generator of {@code lrand48}, as Java does. These give both the same state for a seed. */
+    private static final long SEED_END = 0x330E;
+
+    private static final long SEED_SCRAMBLER = 0x5DEECE66DL;
 
     private MathFunctions() {}
 
@@ -34,7 +38,7 @@ final class MathFunctions {
                 .with("log10", numeric(args -> valueOf(Math.log10(args.checkdouble(1)))))
                 .with("random", MathFunctions::random)
                 .with("randomseed", args -> {
-                    Run.current().random.setSeed(args.checklong(1));
+                    Run.current().random.setSeed(((long) args.checkint(1) << Short.SIZE | SEED_END) ^ SEED_SCRAMBLER);
                     return LuaValue.NONE;
                 });
     }
@@ -47,14 +51,14 @@ final class MathFunctions {
     }
 
     private static LuaValue random(Varargs args) {
-        Random random = Run.current().random;
+        double fraction = (Run.current().random.nextInt() >>> 1) % Integer.MAX_VALUE / (double) Integer.MAX_VALUE;
         if (args.narg() == 0) {
-            return valueOf(random.nextDouble());
+            return valueOf(fraction);
         }
         int least = args.narg() == 1 ? 1 : args.checkint(1);
         int most = args.checkint(args.narg());
         args.argcheck(least <= most, args.narg(), "interval is empty");
-        return valueOf((int) random.nextLong(least, most + 1L));
+        return valueOf(Math.floor(fraction * (most + 1L - least)) + least);
     }
 
     static Library bit() {

@@ -19,7 +19,9 @@ import org.luaj.vm2.Varargs;
 final class Numbers {
     private static final int LUA_DIGITS = 14;
     private static final Pattern DECIMAL = Pattern.compile("[-+]?+(\\d++\\.?+\\d*+|\\.\\d++)(e[-+]?+\\d++)?");
-    private static final Pattern HEXADECIMAL = Pattern.compile("[-+]?0x\\p{XDigit}{1,256}");
+    private static final Pattern HEXADECIMAL =
+            Pattern.compile("[-+]?+0x(\\p{XDigit}++\\.?+\\p{XDigit}*+|\\.\\p{XDigit}++)(p[-+]?+\\d++)?");
+    private static final Pattern NOT_A_NUMBER = Pattern.compile("[-+]?nan");
     private static final Pattern INFINITE = Pattern.compile("[-+]?inf(inity)?");
 
     private Numbers() {}
@@ -87,7 +89,28 @@ final class Numbers {
         if (INFINITE.matcher(text).matches()) {
             return valueOf(text.startsWith("-") ? Double.NEGATIVE_INFINITY : Double.POSITIVE_INFINITY);
         }
-        return HEXADECIMAL.matcher(text).matches() ? valueOf(Double.parseDouble(text + "p0")) : NIL;
+        if (HEXADECIMAL.matcher(text).matches()) {
+            return valueOf(Double.parseDouble(text.contains("p") ? text : text + "p0"));
+        }
+        return NOT_A_NUMBER.matcher(text).matches() ? valueOf(Double.NaN) : NIL;
+    }
+
+    /** As {@code strtoul}: a minus counts down from 2^64, and a number beyond 64 bits becomes the greatest. Nil unless the text is a number. */
+    static LuaValue parseUnsigned(String given, int base) {
+        String text = given.strip().toLowerCase(Locale.ROOT);
+        String digits = text.replaceFirst(base == 16 ? "^[-+]?(0x)?" : "^[-+]?", "");
+        if (digits.isEmpty() || digits.chars().anyMatch(digit -> Character.digit(digit, base) < 0)) {
+            return NIL;
+        }
+        String significant = digits.replaceFirst("^0+(?=.)", "");
+        BigInteger number =
+                new BigInteger(significant.substring(0, Math.min(significant.length(), Long.SIZE + 1)), base);
+        if (number.bitLength() > Long.SIZE) {
+            return valueOf(0x1p64);
+        }
+        return valueOf((text.startsWith("-") ? number.negate() : number)
+                .mod(BigInteger.ONE.shiftLeft(Long.SIZE))
+                .doubleValue());
     }
 
     /** Reads an integer of 1 to 8 bytes in the buffer's order. */

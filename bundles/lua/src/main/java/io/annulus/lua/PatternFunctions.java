@@ -27,7 +27,7 @@ final class PatternFunctions {
     static LuaValue matches(Varargs args) {
         Search search = new Search(args);
         Run.meter().charge(Search.BYTES);
-        return Library.function(none -> search.findNext() ? search.results() : NIL);
+        return Library.function(none -> search.findNextAnywhere() ? search.results() : NIL);
     }
 
     static Varargs replace(Varargs args) {

@@ -37,7 +37,9 @@ final class RedisFunctions {
                 .with("LOG_NOTICE", valueOf(2))
                 .with("LOG_WARNING", valueOf(3))
                 .with("REDIS_VERSION", valueOf("7.0.0"))
-                .with("REDIS_VERSION_NUM", valueOf(0x070000));
+                .with("REDIS_VERSION_NUM", valueOf(0x070000))
+                .lacking("set_repl REPL_ALL REPL_AOF REPL_NONE REPL_REPLICA REPL_SLAVE acl_check_cmd breakpoint debug"
+                        + " SERVER_NAME VALKEY_VERSION VALKEY_VERSION_NUM");
     }
 
     private static LuaValue call(Varargs args) {

@@ -51,7 +51,10 @@ final class Search {
     }
 
     boolean find(int from) {
-        boolean isAnchored = symbol(0) == '^';
+        return find(from, symbol(0) == '^');
+    }
+
+    private boolean find(int from, boolean isAnchored) {
         for (int at = from; at <= (isAnchored ? from : subject.length()); at++) {
             captures = 0;
             if (matches(at, isAnchored ? 1 : 0, 0)) {
@@ -65,6 +68,11 @@ final class Search {
     /** Finds the first match, or the one after the last. */
     boolean findNext() {
         return (start == NONE || symbol(0) != '^') && find(Math.max(end, start + 1));
+    }
+
+    /** As {@link #findNext}, but a leading {@code ^} is an ordinary character. */
+    boolean findNextAnywhere() {
+        return find(Math.max(end, start + 1), false);
     }
 
     int start() {

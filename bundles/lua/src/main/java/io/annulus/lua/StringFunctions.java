@@ -26,7 +26,8 @@ final class StringFunctions {
                 .with("find", PatternFunctions::find)
                 .with("match", PatternFunctions::match)
                 .with("gmatch", PatternFunctions::matches)
-                .with("gsub", PatternFunctions::replace);
+                .with("gsub", PatternFunctions::replace)
+                .lacking("dump gfind");
     }
 
     /** The number of bytes before a position, which counts from 1 or, if negative, from the end. */

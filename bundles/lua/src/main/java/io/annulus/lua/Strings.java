@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.annulus.spi.resp.Reply;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntUnaryOperator;
 import org.luaj.vm2.LuaString;
@@ -69,6 +70,17 @@ final class Strings {
 
     static ByteBuffer view(LuaString string) {
         return ByteBuffer.wrap(string.m_bytes, string.m_offset, string.m_length).slice();
+    }
+
+    /** By unsigned bytes, which LuaJ takes for signed. */
+    static int compare(LuaString left, LuaString right) {
+        return Arrays.compareUnsigned(
+                left.m_bytes,
+                left.m_offset,
+                left.m_offset + left.m_length,
+                right.m_bytes,
+                right.m_offset,
+                right.m_offset + right.m_length);
     }
 
     /** A copy that is not charged, so the caller must drop it before any Lua code runs. */

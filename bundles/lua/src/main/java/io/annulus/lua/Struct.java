@@ -72,7 +72,7 @@ final class Struct {
             type = options.group().charAt(0);
             size = options.group(2) == null ? usualSize() : Integer.parseInt(options.group(2));
             if (options.group(2) != null && type != 'c' && (size < 1 || size > Long.BYTES)) {
-                throw new LuaError("size " + size + " is out of range (1 to 8)");
+                throw Abort.missing("the struct option '" + options.group() + "'");
             }
             switch (type) {
                 case '<' -> order = ByteOrder.LITTLE_ENDIAN;

@@ -76,6 +76,12 @@ final class Table extends LuaTable {
         return listed > 0 && !rawget(listed).isnil() && rawget(listed + 1).isnil() ? listed : super.rawlen();
     }
 
+    /** Lua 5.1 has no {@code __len} for tables. */
+    @Override
+    public LuaValue len() {
+        return valueOf(rawlen());
+    }
+
     @Override
     public void hashset(LuaValue key, LuaValue value) {
         if (value.isnil()) {

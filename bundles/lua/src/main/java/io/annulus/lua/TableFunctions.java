@@ -26,7 +26,8 @@ final class TableFunctions {
                         args -> valueOf(Table.keysOf(args.checktable(1)).stream()
                                 .filter(key -> key.type() == LuaValue.TNUMBER)
                                 .mapToDouble(LuaValue::todouble)
-                                .reduce(0, Math::max)));
+                                .reduce(0, Math::max)))
+                .lacking("foreach foreachi setn");
     }
 
     static Varargs unpack(Varargs args) {
@@ -77,6 +78,12 @@ final class TableFunctions {
         return removed;
     }
 
+    private static LuaValue isLess(LuaValue left, LuaValue right) {
+        return left instanceof LuaString first && right instanceof LuaString second
+                ? valueOf(Strings.compare(first, second) < 0)
+                : left.lt(right);
+    }
+
     /** LuaJ sorts only the array part of a table, so it gets a copy that has no other. */
     private static Varargs sort(Varargs args) {
         LuaTable table = args.checktable(1);
@@ -85,7 +92,7 @@ final class TableFunctions {
         Run.meter().charge((long) Meter.SLOT_BYTES * length);
         LuaTable copy = LuaValue.listOf(
                 IntStream.rangeClosed(1, length).mapToObj(table::rawget).toArray(LuaValue[]::new));
-        copy.sort(Library.function(two -> order.isnil() ? two.arg1().lt(two.arg(2)) : order.invoke(two)));
+        copy.sort(Library.function(two -> order.isnil() ? isLess(two.arg1(), two.arg(2)) : order.invoke(two)));
         IntStream.rangeClosed(1, length).forEach(i -> table.rawset(i, copy.rawget(i)));
         return LuaValue.NONE;
     }

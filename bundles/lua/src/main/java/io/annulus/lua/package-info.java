@@ -6,7 +6,7 @@
  *
  * <ul>
  *   <li>Every loop whose length a script controls ticks the {@code Meter}, and everything that a script can keep is charged to it.
- *   <li>A limit ends the script with an {@code Abort}, which no {@code pcall} catches.
+ *   <li>A limit, or a part of Redis' Lua that is missing here, ends the script with an {@code Abort}, which no {@code pcall} catches.
  *   <li>All runs share the libraries, which are read-only. The rest belongs to the {@code Run} of the current thread.
  *   <li>As Java text, a Lua string has one character for each byte.
  * </ul>

@@ -118,6 +118,27 @@ class SandboxTest {
         assertThrows(ScriptRefusedException.class, () -> run(script, new ScriptEngine.Limits(100, 1 << 30)));
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "redis.set_repl(3)",
+                "t = server.REPL_NONE",
+                "redis.acl_check_cmd('get', 'k')",
+                "cjson.encode_sparse_array(true)",
+                "cmsgpack.unpack_limit('', 1)",
+                "s:gfind('a')",
+                "rawget(table, 'foreach')",
+                "gcinfo()",
+                "local function f(...) return arg[1] end f(1)",
+                "local arg = 1 local function f(...) return arg end f(2)",
+                "struct.pack('I16', 1)",
+                "string.format('%#G', 1)",
+                "return {big_number = '1'}"
+            })
+    void whatOnlyRedisHasCannotBeCaught(String script) {
+        assertStopped(script, SMALL, "which Annulus does not have");
+    }
+
     @Test
     void aGarbageCollectionUndoesNoRemovalFromATable() {
         String script = """

@@ -33,6 +33,7 @@ class ScriptsTest extends OnOneNode {
                 "pcall(redis.call, 'del', KEYS[1], KEYS[2])",
                 "redis.pcall('hset', KEYS[1], 'a', 1)",
                 "redis.pcall('keys', '*')",
+                "pcall(function() table.foreach({}, type) end)",
                 "pcall(string.rep, 'x', 2^31)"
             })
     void aRefusalCannotBeCaughtAndAppliesNothing(String script) throws IOException {
