@@ -30,6 +30,7 @@ final class Call {
     private boolean isFirst;
     private boolean isEnded;
     private Optional<Receipt> receipt = Optional.empty();
+    private Optional<Spool> rest = Optional.empty();
 
     /** @param account grants what the reply needs beyond the reserved bytes */
     Call(Job job, ClientState client, long reserved, Budget.Account account, boolean isFirst) {
@@ -71,12 +72,21 @@ final class Call {
     synchronized void reserve(long bytes) {
         needed += bytes;
         if (needed > MOST_REPLY_BYTES) {
-            throw Refusal.refused("The reply exceeds " + MOST_REPLY_BYTES + " bytes. Ask for fewer keys, or use SCAN.");
+            throw Refusal.refused("The reply exceeds " + MOST_REPLY_BYTES + " bytes. Ask for fewer keys.");
         }
         if (isEnded || needed > reserved && !account.take(needed - reserved, isFirst)) {
             throw new NoRoom();
         }
         reserved = Math.max(reserved, needed);
+    }
+
+    /** Has these bytes follow the reply. Call it only when the command has succeeded. */
+    synchronized void append(Spool items) {
+        rest = Optional.of(items);
+    }
+
+    synchronized Optional<Spool> rest() {
+        return rest;
     }
 
     synchronized long neededBytes() {

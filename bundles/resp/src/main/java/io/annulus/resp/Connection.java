@@ -16,7 +16,7 @@ final class Connection {
     enum Need {
         /** An event of its socket, or the end of a command. */
         EVENT,
-        /** Another turn, because it has buffered input. */
+        /** Another turn, because it has buffered input or more of a reply. */
         TURN,
         /** Memory that other connections hold. */
         MEMORY,
@@ -84,7 +84,7 @@ final class Connection {
         boolean reads = wantsInput() && isFlushed || wantsBacklog();
         key.interestOps(
                 (reads ? SelectionKey.OP_READ : 0) | (output.isEmpty() && isFlushed ? 0 : SelectionKey.OP_WRITE));
-        if (reads && wire.hasInput()) {
+        if (reads && wire.hasInput() || pipeline.hasAnswer() && output.isEmpty() && isFlushed) {
             return Need.TURN;
         }
         return isStarved ? Need.MEMORY : Need.EVENT;
@@ -125,8 +125,7 @@ final class Connection {
     private void parse(ByteBuffer in) {
         try {
             while (!client.isEnding && pipeline.takesMore()) {
-                Optional<Parser.Request> next = parser.next(
-                        in, client.user.isPresent() ? Parser.Limits.AUTHENTICATED : Parser.Limits.ANONYMOUS);
+                Optional<Parser.Request> next = parser.next(in, limits());
                 if (next.isEmpty()) {
                     return;
                 }
@@ -138,7 +137,7 @@ final class Connection {
                 }
             }
         } catch (Refusal malformed) {
-            pipeline.add(Job.refusing("", malformed), 0);
+            pipeline.add(Job.refusing("", malformed), 0, false);
             client.isEnding = true;
         }
     }
@@ -147,7 +146,14 @@ final class Connection {
     private void add(Parser.Request request) {
         long queuedBytes = client.transaction.bytes();
         Job job = Commands.resolve(request, client);
-        pipeline.add(job, request.bytes() + queuedBytes - client.transaction.bytes());
+        pipeline.add(job, request.bytes() + queuedBytes - client.transaction.bytes(), request.isPart());
+    }
+
+    private Parser.Limits limits() {
+        if (client.user.isEmpty()) {
+            return Parser.Limits.ANONYMOUS;
+        }
+        return client.transaction.queues("DEL") ? Parser.Limits.QUEUED : Parser.Limits.AUTHENTICATED;
     }
 
     private boolean wantsBacklog() {

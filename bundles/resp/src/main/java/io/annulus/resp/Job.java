@@ -21,7 +21,7 @@ import java.util.function.UnaryOperator;
 record Job(String name, Access access, Kind kind, List<byte[]> keys, Function<Call, CompletionStage<Reply>> handler) {
     /** How a job is scheduled. */
     enum Kind {
-        /** It runs beside the jobs of other keys. */
+        /** It may run beside the jobs of other keys. */
         ORDINARY,
         /** The same, but in the window for scripts. */
         SCRIPT,

@@ -15,14 +15,22 @@ import java.util.stream.Stream;
  * the memory, before it allocates. One thread; unusable after an error.
  */
 final class Parser {
-    /** The limits of one command. */
-    record Limits(int words, int wordBytes, int bytes) {
-        static final Limits ANONYMOUS = new Limits(10, 512, 4096);
-        static final Limits AUTHENTICATED = new Limits(65_536, 4 << 20, 12 << 20);
+    /**
+     * The limits of one command.
+     *
+     * @param splitsDeletes whether a long {@code DEL} or {@code UNLINK} becomes a request for each key, and so may have any length
+     */
+    record Limits(int words, int wordBytes, int bytes, boolean splitsDeletes) {
+        static final Limits ANONYMOUS = new Limits(10, 512, 4096, false);
+        static final Limits QUEUED = new Limits(65_536, 4 << 20, 12 << 20, false);
+        static final Limits AUTHENTICATED = new Limits(QUEUED.words, QUEUED.wordBytes, QUEUED.bytes, true);
     }
 
-    /** @param bytes the memory that was granted for it */
-    record Request(List<byte[]> words, long bytes) {}
+    /**
+     * @param bytes the memory that was granted for it
+     * @param isPart whether the next request continues the same command
+     */
+    record Request(List<byte[]> words, long bytes, boolean isPart) {}
 
     private enum State {
         START,
@@ -36,6 +44,7 @@ final class Parser {
     }
 
     private static final int MOST_INLINE_BYTES = 1024;
+    private static final int MOST_UNSPLIT_WORDS = 256;
     private static final int MOST_DIGITS = 18;
     private static final int WORD_OVERHEAD = 96;
     private static final byte[] NONE = new byte[0];
@@ -45,7 +54,8 @@ final class Parser {
     private List<byte[]> words = new ArrayList<>();
     private byte[] body = NONE;
     private int filled;
-    private int count;
+    private int missingWords;
+    private boolean isSplit;
     private long number;
     private int digits;
     private boolean isAfterReturn;
@@ -66,9 +76,11 @@ final class Parser {
             if (!step(in, limits)) {
                 break;
             }
-            if (state == State.START) {
-                Request request = new Request(words, granted);
-                words = new ArrayList<>();
+            boolean isPart = isSplit && state == State.MARKER && words.size() > 1;
+            if (state == State.START || isPart) {
+                Request request = new Request(words, granted, isPart);
+                words = new ArrayList<>(words.subList(0, isPart ? 1 : 0));
+                isSplit = isPart;
                 body = NONE;
                 granted = 0;
                 return Optional.of(request);
@@ -99,9 +111,10 @@ final class Parser {
                 return inline(in, limits);
             }
             case COUNT -> {
-                if (endsNumber(in.get(), limits.words(), "multibulk length")) {
-                    count = (int) number;
-                    state = count == 0 ? State.START : State.MARKER;
+                if (endsNumber(
+                        in.get(), limits.splitsDeletes() ? Integer.MAX_VALUE : limits.words(), "multibulk length")) {
+                    missingWords = (int) number;
+                    state = missingWords == 0 ? State.START : State.MARKER;
                 }
             }
             case MARKER -> {
@@ -123,12 +136,20 @@ final class Parser {
             }
             case END -> {
                 if (endsLine(in.get(), "end of a bulk string")) {
-                    words.add(body);
-                    state = words.size() == count ? State.START : State.MARKER;
+                    addWord(limits);
                 }
             }
         }
         return true;
+    }
+
+    private void addWord(Limits limits) {
+        if (words.isEmpty() && missingWords > MOST_UNSPLIT_WORDS) {
+            isSplit = limits.splitsDeletes() && WriteCommands.isDelete(Words.keyword(body));
+            checkLimit(missingWords, isSplit ? Integer.MAX_VALUE : limits.words(), "multibulk length");
+        }
+        words.add(body);
+        state = --missingWords == 0 ? State.START : State.MARKER;
     }
 
     private void beginNumber(State next) {

@@ -5,6 +5,7 @@ import static java.util.concurrent.CompletableFuture.failedFuture;
 import io.annulus.api.AnnulusException;
 import io.annulus.api.Receipt;
 import io.annulus.spi.resp.Reply;
+import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -16,8 +17,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 
 /**
- * The unanswered commands of one connection. They run concurrently, except that each waits for the earlier ones that share a key with it,
- * and they are answered in order. With {@code ordered.pipelines}, each waits for all earlier ones. Owned by the listener's thread.
+ * The unanswered commands of one connection, which are answered in order. A write waits for all earlier commands and a read for the earlier writes,
+ * unless {@code ordered.pipelines} is off. Each always waits for the earlier ones that share a key with it. Owned by the listener's thread.
  *
  * <p>The size of a value is unknown until it is read. A command reserves an estimate, and if its value then does not fit, the value is
  * dropped and the command starts again when there is room. It keeps its place in the order of its keys meanwhile.
@@ -33,6 +34,7 @@ final class Pipeline {
     private final Budget.Account account;
     private final Output output;
     private final Executor listener;
+    private final PartReplies parts = new PartReplies();
     private final Runnable resume = this::resume;
     private Map<String, Slot> lastOfKey = new HashMap<>();
     private long estimatedBytes = 256 << 10;
@@ -47,8 +49,29 @@ final class Pipeline {
         DONE
     }
 
+    /** The unfinished commands before a slot. Those of one kind may run together. */
+    private enum Behind {
+        NOTHING,
+        READS,
+        PARTS,
+        OTHERS;
+
+        static Behind only(Slot slot) {
+            return slot.isPart ? PARTS : slot.job.access().writes() ? OTHERS : READS;
+        }
+
+        boolean admits(Slot slot) {
+            return this == NOTHING || this != OTHERS && this == only(slot);
+        }
+
+        Behind and(Slot slot) {
+            return admits(slot) ? only(slot) : OTHERS;
+        }
+    }
+
     private static final class Slot {
         final Job job;
+        final boolean isPart;
         final long requestBytes;
         final List<String> keys = new ArrayList<>(1);
         final List<Slot> followers = new ArrayList<>();
@@ -58,9 +81,11 @@ final class Pipeline {
         long replyBytes = LEAST_BYTES;
         Reply reply;
         Optional<Receipt> receipt;
+        Optional<Spool> rest = Optional.empty();
 
-        Slot(Job job, long requestBytes) {
+        Slot(Job job, long requestBytes, boolean isPart) {
             this.job = job;
+            this.isPart = isPart;
             this.requestBytes = requestBytes;
         }
     }
@@ -98,9 +123,12 @@ final class Pipeline {
         isSkipping = false;
     }
 
-    /** @param requestBytes the memory to return when it is answered */
-    void add(Job job, long requestBytes) {
-        Slot slot = new Slot(job, requestBytes);
+    /**
+     * @param requestBytes the memory to return when it is answered
+     * @param isPart whether the next job continues the same command, and replies for both
+     */
+    void add(Job job, long requestBytes, boolean isPart) {
+        Slot slot = new Slot(job, requestBytes, isPart);
         for (byte[] bytes : job.keys()) {
             String key = Words.text(bytes);
             Slot before = lastOfKey.put(key, slot);
@@ -115,11 +143,19 @@ final class Pipeline {
         slots.add(slot);
     }
 
+    /** Whether {@link #answer} has more for the output. */
+    boolean hasAnswer() {
+        return !isEmpty() && slots.getFirst().state == State.DONE;
+    }
+
     /** Moves finished replies to the output. */
-    void answer() {
-        while (!isEmpty() && slots.getFirst().state == State.DONE) {
-            Slot slot = slots.removeFirst();
-            Replies.write(slot.reply, client.protocol, output::add);
+    void answer() throws IOException {
+        while (hasAnswer()) {
+            Slot slot = slots.getFirst();
+            if (!write(slot)) {
+                return;
+            }
+            slots.removeFirst();
             account.adjust(-slot.requestBytes - slot.replyBytes);
             if (slot.job.access().usesKeyspace()) {
                 client.lastReceipt = slot.receipt;
@@ -131,11 +167,24 @@ final class Pipeline {
         }
     }
 
+    /** Returns false while a spooled reply has more, which follows piece by piece as the client takes it. */
+    private boolean write(Slot slot) throws IOException {
+        if (slot.isPart) {
+            parts.add(slot.reply);
+            return true;
+        }
+        Replies.write(parts.finish(slot.reply), client.protocol, output::add);
+        slot.reply = Replies.NOTHING;
+        return slot.rest.isEmpty() || output.isEmpty() && !slot.rest.get().readTo(output::add);
+    }
+
     /** Starts the commands whose turn has come, as far as there is memory. Returns false if only other connections can free it. */
     boolean advance() {
+        Behind behind = Behind.NOTHING;
         for (Slot slot : slots) {
             boolean isHead = slot == slots.getFirst();
-            if (slot.state == State.WAITING && slot.blockers == 0 && (isHead || !waitsForAll(slot.job))) {
+            boolean mayStart = isHead || !waits(slot, behind);
+            if (slot.state == State.WAITING && slot.blockers == 0 && mayStart) {
                 boolean isFirst = isHead && output.isEmpty();
                 long bytes = isFirst ? slot.replyBytes : Math.max(slot.replyBytes, estimatedBytes);
                 if (!account.take(bytes, isFirst)) {
@@ -148,12 +197,14 @@ final class Pipeline {
                 }
                 start(slot, new Call(slot.job, client, bytes, account, isFirst));
             }
+            behind = slot.state == State.DONE ? behind : behind.and(slot);
         }
         return true;
     }
 
-    private boolean waitsForAll(Job job) {
-        return job.kind() == Job.Kind.EXCLUSIVE || isOrdered() && job.access().usesKeyspace();
+    private boolean waits(Slot slot, Behind behind) {
+        return slot.job.kind() == Job.Kind.EXCLUSIVE
+                || isOrdered() && slot.job.access().usesKeyspace() && !behind.admits(slot);
     }
 
     private boolean isOrdered() {
@@ -178,8 +229,9 @@ final class Pipeline {
         }
     }
 
-    /** Gives up its place in the queue of the window. */
+    /** Gives up its place in the queue of the window, and its spooled reply. */
     void abandon() {
+        slots.forEach(slot -> slot.rest.ifPresent(Spool::close));
         client.server.window().forget(resume);
         client.server.scriptWindow().forget(resume);
     }
@@ -207,17 +259,18 @@ final class Pipeline {
             slot.state = State.WAITING;
             return;
         }
+        slot.rest = call.rest();
         slot.replyBytes = Math.min(reserved, needed);
         account.adjust(slot.replyBytes - reserved);
         slot.reply = failure == null ? reply : failed(slot.job, Refusal.of(failure));
-        if (Replies.isError(slot.reply)) {
+        if (Replies.isError(slot.reply) && !slot.isPart) {
             client.server.statistics().errors.incrementAndGet();
         }
         slot.receipt = failure instanceof AnnulusException known ? Optional.of(known.receipt()) : call.receipt();
         slot.state = State.DONE;
         slot.keys.forEach(key -> lastOfKey.remove(key, slot));
         slot.followers.forEach(follower -> follower.blockers--);
-        client.server.statistics().commands.incrementAndGet();
+        client.server.statistics().commands.addAndGet(slot.isPart ? 0 : 1);
     }
 
     private Reply failed(Job job, Refusal refusal) {

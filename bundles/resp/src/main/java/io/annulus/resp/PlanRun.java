@@ -53,7 +53,8 @@ final class PlanRun {
             call.goFirst();
         }
         int guards = runs.get(0).uses(Use.VERSION) ? 1 : 0;
-        int atOnce = writes && call.client.server.config().commands().isOrdered() ? 1 : EachKey.AT_ONCE;
+        boolean hasOrder = writes && !WriteCommands.isDelete(call.job.name());
+        int atOnce = hasOrder && call.client.server.config().commands().isOrdered() ? 1 : EachKey.AT_ONCE;
         return EachKey.run(runs.subList(0, guards), 1, this::start)
                 .thenCompose(unchanged -> EachKey.run(runs.subList(guards, runs.size()), atOnce, this::start))
                 .exceptionallyCompose(failure -> failedFuture(mayHaveEffect ? partial(failure) : failure));

@@ -3,10 +3,13 @@ package io.annulus.resp;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.annulus.spi.resp.Reply;
+import java.util.List;
 import java.util.function.Consumer;
 
 /** Encodes replies without copying their values, and measures them. */
 final class Replies {
+    static final Reply NOTHING = new Reply.Sequence(List.of());
+
     private static final byte[] LINE_END = {'\r', '\n'};
     private static final int VALUE_OVERHEAD = 3 * Output.PIECE_OVERHEAD + 16;
     private static final int ITEM_OVERHEAD = 2 * Output.PIECE_OVERHEAD;

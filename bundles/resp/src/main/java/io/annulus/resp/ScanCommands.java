@@ -10,6 +10,7 @@ import io.annulus.api.bulk.Item;
 import io.annulus.api.bulk.KeyResult;
 import io.annulus.api.ring.Token;
 import io.annulus.spi.resp.Reply;
+import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -29,9 +30,26 @@ final class ScanCommands {
     private ScanCommands() {}
 
     static CompletionStage<Reply> keys(Call call, Arguments args) {
-        List<byte[]> found = new ArrayList<>();
-        return read(call, Cursor.start(), END, collecting(call, Glob.of(args.word(1))::matches, found))
-                .thenApply(end -> keysBefore(found, end));
+        Glob glob = Glob.of(args.word(1));
+        Spool found = new Spool(call::reserve);
+        AtomicLong count = new AtomicLong();
+        Function<List<byte[]>, CompletionStage<?>> collect = page -> {
+            List<Reply> keys =
+                    page.stream().filter(glob::matches).map(Reply::of).toList();
+            ByteArrayOutputStream encoded = new ByteArrayOutputStream();
+            Replies.write(new Reply.Sequence(keys), call.client.protocol, encoded::writeBytes);
+            found.add(encoded.toByteArray());
+            return completedFuture(count.addAndGet(keys.size()));
+        };
+        return read(call, Cursor.start(), END, collect)
+                .whenComplete((end, failure) -> {
+                    if (failure == null) {
+                        call.append(found);
+                    } else {
+                        found.close();
+                    }
+                })
+                .thenApply(end -> Reply.line('*', count.toString()));
     }
 
     static CompletionStage<Reply> scan(Call call, Arguments args) {

@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.concurrent.CompletionException;
 
 /**
- * A connection's {@code WATCH} and {@code MULTI}. It changes when a command is parsed, so the transactions of a pipeline run concurrently like
+ * A connection's {@code WATCH} and {@code MULTI}. It changes when a command is parsed, so the transactions of a pipeline are scheduled like
  * single commands. Owned by the listener's thread.
  */
 final class Transaction {
@@ -101,7 +101,7 @@ final class Transaction {
                 client.server.config().commands().requireSeveralKeys("MULTI");
             }
         }
-        int most = Parser.Limits.AUTHENTICATED.bytes();
+        int most = Parser.Limits.QUEUED.bytes();
         if (bytes + requestBytes > most) {
             throw Refusal.refused("The transaction exceeds " + most + " bytes. Split it.");
         }

@@ -109,6 +109,10 @@ final class WriteCommands {
                         && cell.delete()));
     }
 
+    static boolean isDelete(String name) {
+        return name.equals("DEL") || name.equals("UNLINK");
+    }
+
     static Plan delete(Arguments args) {
         Set<byte[]> keys = new TreeSet<>(Arrays::compare);
         keys.addAll(args.from(1));

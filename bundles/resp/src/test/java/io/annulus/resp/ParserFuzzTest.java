@@ -65,7 +65,7 @@ class ParserFuzzTest {
             strings = {
                 "*1\r\n$2147483648\r\n",
                 "*1\r\n$4194305\r\n",
-                "*65537\r\n",
+                "*2147483648\r\n",
                 "*1\r\n*1\r\n",
                 "*-1\r\n",
                 "*1\r\n$\r\n",
@@ -76,6 +76,18 @@ class ParserFuzzTest {
             throw new AssertionError("asked for " + bytes + " bytes");
         });
         assertThrows(Refusal.class, () -> parser.next(ISO_8859_1.encode(input), Parser.Limits.AUTHENTICATED));
+    }
+
+    @Test
+    void onlyADeleteOutsideATransactionMayHaveAnyLength() {
+        String start = "*65537\r\n$3\r\nDEL\r\n$1\r\na\r\n";
+        assertTrue(first(start, Parser.Limits.AUTHENTICATED).isPart());
+        assertThrows(Refusal.class, () -> first(start, Parser.Limits.QUEUED));
+        assertThrows(Refusal.class, () -> first(start.replace("DEL", "GET"), Parser.Limits.AUTHENTICATED));
+    }
+
+    private static Parser.Request first(String input, Parser.Limits limits) {
+        return new Parser(bytes -> true).next(ISO_8859_1.encode(input), limits).orElseThrow();
     }
 
     @Test

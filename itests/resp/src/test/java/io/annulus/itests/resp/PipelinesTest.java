@@ -21,16 +21,22 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PipelinesTest extends OnOneNode {
-    @Test
-    void delayedCallsKeepTheOrderOfEachKey() throws IOException {
+    private static final Map<String, String> UNORDERED = Map.of("ordered.pipelines", "false");
+
+    @ParameterizedTest
+    @ValueSource(strings = {"true", "false"})
+    void delayedCallsKeepTheOrderOfEachKey(String isOrdered) throws IOException {
         long seed = Long.getLong("annulus.seed", System.nanoTime());
         Random random = new Random(seed);
         List<String> forms = List.of(
@@ -53,14 +59,20 @@ class PipelinesTest extends OnOneNode {
         RawClient serial = connect(serve(Map.of()));
         List<String> expected = new ArrayList<>();
         for (String command : commands) {
-            expected.add(serial.call(command.replace("#", "serial")));
+            expected.add(serial.call(command.replace("#", "serial" + isOrdered)));
         }
 
         RawClient delayed =
-                intercepted((method, real) -> CompletableFuture.supplyAsync(real, Await.after(random.nextInt(4)))
+                intercepted(Map.of("ordered.pipelines", isOrdered), (method, real) -> CompletableFuture.supplyAsync(
+                                real, Await.after(random.nextInt(4)))
                         .thenCompose(stage -> stage));
 
-        assertEquals(expected, delayed.pipeline(commands), "seed " + seed);
+        assertEquals(
+                expected,
+                delayed.pipeline(commands.stream()
+                        .map(command -> command.replace("#", isOrdered))
+                        .toList()),
+                "seed " + seed);
     }
 
     @Test
@@ -81,22 +93,40 @@ class PipelinesTest extends OnOneNode {
     }
 
     @Test
-    void aLaterKeyRunsFirstButIsAnsweredSecond() throws IOException {
+    void aWriteRunsAloneAndConsecutiveReadsTogether() throws IOException {
+        List<Integer> runningAtStart = new CopyOnWriteArrayList<>();
+        AtomicInteger running = new AtomicInteger();
+        RawClient client = intercepted((method, real) -> {
+            runningAtStart.add(running.getAndIncrement());
+            return real.get().whenCompleteAsync((result, failure) -> running.decrementAndGet(), Await.after(200));
+        });
+        client.expect(
+                "SET o1 1 -> +OK",
+                "SET o2 2 -> +OK",
+                "GET o3 -> $-1",
+                "PING -> +PONG",
+                "GET o1 -> 1",
+                "SET o4 4 -> +OK");
+        assertEquals(List.of(0, 0, 0, 1, 0), runningAtStart);
+    }
+
+    @Test
+    void withoutOrderALaterKeyRunsFirstButIsAnsweredSecond() throws IOException {
         CompletableFuture<Object> read = new CompletableFuture<>();
-        intercepted((method, real) -> method.equals("put")
-                        ? read.thenCompose(any -> real.get())
-                        : real.get().whenComplete((result, failure) -> read.complete(result)))
+        intercepted(
+                        UNORDERED,
+                        (method, real) -> method.equals("put")
+                                ? read.thenCompose(any -> real.get())
+                                : real.get().whenComplete((result, failure) -> read.complete(result)))
                 .expect("SET first 1 -> +OK", "GET second -> $-1");
     }
 
     @Test
     void anOrderedPipelineAppliesNothingBehindAFailedWrite() throws IOException {
         AtomicInteger calls = new AtomicInteger();
-        RawClient client = intercepted(
-                Map.of("ordered.pipelines", "true"),
-                (method, real) -> calls.incrementAndGet() == 2
-                        ? failedFuture(new UnavailableException("down", Receipt.none(2)))
-                        : real.get());
+        RawClient client = intercepted((method, real) -> calls.incrementAndGet() == 2
+                ? failedFuture(new UnavailableException("down", Receipt.none(2)))
+                : real.get());
         client.expect("SET before 1 -> +OK", "SET data 1 -> -NOTAPPLIED down", "SET flag 1 -> -NOTAPPLIED An earlier");
         client.expect("MGET before data flag -> [1, $-1, $-1]");
     }
@@ -120,7 +150,8 @@ class PipelinesTest extends OnOneNode {
                                 .thenCompose(
                                         applied -> failedFuture(new OutcomeUnknownException("lost", Receipt.none(2))))
                         : real.get())
-                .expect("INCR once -> -UNKNOWN lost", "GET once -> 1");
+                .expect("INCR once -> -UNKNOWN lost");
+        connect(server.port()).expect("GET once -> 1");
     }
 
     @Test
@@ -135,9 +166,11 @@ class PipelinesTest extends OnOneNode {
     @Test
     void aPartialDeleteIsNotReportedAsNotApplied() throws IOException {
         AtomicInteger calls = new AtomicInteger();
-        intercepted((method, real) -> calls.incrementAndGet() <= 2
-                        ? real.get()
-                        : failedFuture(new UnavailableException("down", Receipt.none(2))))
+        intercepted(
+                        UNORDERED,
+                        (method, real) -> calls.incrementAndGet() <= 2
+                                ? real.get()
+                                : failedFuture(new UnavailableException("down", Receipt.none(2))))
                 .expect("SET d1 1 -> +OK", "DEL d1 d2 -> -UNKNOWN Some", "DEL d1 d2 -> -NOTAPPLIED down");
     }
 

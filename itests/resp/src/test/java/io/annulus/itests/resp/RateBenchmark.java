@@ -62,7 +62,7 @@ class RateBenchmark {
         try (LocalCluster nodes = RedisNode.cluster(3, "-Xmx2g", "-XX:+UseParallelGC")) {
             AnnulusNode node = nodes.node(0).start().embedded();
             nodes.spawn();
-            try (RespServer server = RedisNode.serve(node.annulus(), Map.of())) {
+            try (RespServer server = RedisNode.serve(node.annulus(), Map.of("ordered.pipelines", "false"))) {
                 RedisTools.run("redis-benchmark", server.port(), "-t set -d 1000 -n 1 -c 1");
                 System.arraycopy(
                         node.keyspace("redis")

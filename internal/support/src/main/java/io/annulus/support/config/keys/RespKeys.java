@@ -49,8 +49,8 @@ public final class RespKeys {
     public static final Setting<Boolean> ORDERED_PIPELINES = FILE.declare(
             "ordered.pipelines",
             Types.BOOLEAN,
-            "false",
-            "Whether a connection runs one command at a time, so that its writes become visible in order, as in Redis. A pipeline is then little faster than single commands.");
+            "true",
+            "Whether the writes of a pipeline apply one after another, as in Redis. Set false for bulk loads: writes of different keys then run concurrently, and become visible in any order.");
 
     public static final Setting<Integer> SCRIPT_TIMEOUT_MILLIS = FILE.declare(
             "script.timeout.millis",
