@@ -19,6 +19,7 @@ import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.cache.autoconfigure.CacheManagerCustomizer;
@@ -135,10 +136,14 @@ public final class AnnulusAutoConfiguration {
     }
 
     @Bean
-    SmartInitializingSingleton annulusFallThrough(ConfigurableListableBeanFactory beans) {
-        return () -> beans.getBeanProvider(SharedCaches.class).stream()
-                .filter(caches -> caches.settings().common().cacheFallThrough())
-                .forEach(caches -> FallThroughResolver.install(beans, caches));
+    @ConditionalOnBean(SharedCaches.class)
+    static CacheAspects annulusCacheAspects(ConfigurableListableBeanFactory beans) {
+        return new CacheAspects(beans);
+    }
+
+    @Bean
+    SmartInitializingSingleton annulusFallThrough(ObjectProvider<CacheAspects> aspects) {
+        return () -> aspects.ifAvailable(CacheAspects::wrapResolvers);
     }
 
     @Bean

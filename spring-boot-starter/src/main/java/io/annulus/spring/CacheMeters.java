@@ -3,17 +3,14 @@ package io.annulus.spring;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.binder.cache.CacheMeterBinder;
-import java.util.concurrent.atomic.LongAdder;
 
 /** Spring's usual meters for one cache, with the tags that Spring Boot gives them. They count this instance's calls. */
 final class CacheMeters extends CacheMeterBinder<SharedCache> {
     private final SharedCache cache;
-    private final LongAdder failures;
 
-    CacheMeters(FallThroughCache view) {
-        super(view.strict(), view.getName(), Tags.of("cache.manager", "cacheManager", "name", view.getName()));
-        this.cache = view.strict();
-        this.failures = view.failures;
+    CacheMeters(SharedCache cache) {
+        super(cache, cache.getName(), Tags.of("cache.manager", "cacheManager", "name", cache.getName()));
+        this.cache = cache;
     }
 
     /** Unknown, because it would take a scan. */
@@ -46,6 +43,6 @@ final class CacheMeters extends CacheMeterBinder<SharedCache> {
     @Override
     protected void bindImplementationSpecificMetrics(MeterRegistry registry) {
         registry.more().counter("cache.removals", getTagsWithCacheName(), cache.removals);
-        registry.more().counter("annulus.cache.failures", getTagsWithCacheName(), failures);
+        registry.more().counter("annulus.cache.failures", getTagsWithCacheName(), cache.failures.count);
     }
 }

@@ -1,39 +1,24 @@
 package io.annulus.spring;
 
-import io.annulus.spi.text.EscapedLog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 import javax.cache.CacheException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.cache.Cache;
 import org.springframework.cache.support.NoOpCache;
 import org.springframework.util.function.SingletonSupplier;
 
 /** A cache as {@code @Cacheable} sees it if failures fall through: a failed read is a miss, and a failed fill is only logged. Thread-safe. */
 final class FallThroughCache implements Cache {
-    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(FallThroughCache.class));
-    private static final long WARN_NANOS = TimeUnit.MINUTES.toNanos(1);
+    private final CacheableCall cache;
+    private final CacheFailures failures;
 
-    final LongAdder failures = new LongAdder();
-
-    private final SharedCache cache;
-
-    /** Guarded by this. */
-    private long warnedNanos = System.nanoTime() - WARN_NANOS;
-
-    FallThroughCache(SharedCache cache) {
+    FallThroughCache(CacheableCall cache, CacheFailures failures) {
         this.cache = cache;
-    }
-
-    SharedCache strict() {
-        return cache;
+        this.failures = failures;
     }
 
     @Override
@@ -86,7 +71,7 @@ final class FallThroughCache implements Cache {
         try {
             cache.put(key, value);
         } catch (CacheException e) {
-            report(e);
+            failures.report(getName(), e);
         }
     }
 
@@ -104,7 +89,7 @@ final class FallThroughCache implements Cache {
         try {
             return call.get();
         } catch (CacheException e) {
-            report(e);
+            failures.report(getName(), e);
             return otherwise.get();
         }
     }
@@ -112,22 +97,10 @@ final class FallThroughCache implements Cache {
     private <T> CompletableFuture<T> recover(CompletableFuture<T> call, Supplier<CompletableFuture<T>> otherwise) {
         return call.exceptionallyCompose(failure -> {
             if ((failure instanceof CompletionException ? failure.getCause() : failure) instanceof CacheException e) {
-                report(e);
+                failures.report(getName(), e);
                 return otherwise.get();
             }
             return call;
         });
-    }
-
-    private synchronized void report(CacheException failure) {
-        failures.increment();
-        if (System.nanoTime() - warnedNanos >= WARN_NANOS) {
-            warnedNanos = System.nanoTime();
-            LOG.warn(
-                    "Cache '{}' failed, so the method's result is used uncached ({} failures so far). {}",
-                    getName(),
-                    failures,
-                    failure.getMessage());
-        }
     }
 }

@@ -1,6 +1,9 @@
 package io.annulus.spring;
 
+import io.annulus.jcache.AnnulusCache;
+import io.annulus.jcache.PendingLoad;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -15,22 +18,33 @@ import org.springframework.cache.jcache.JCacheCache;
 /**
  * Adds asynchronous reads and counters to Spring's JCache adapter. Thread-safe.
  *
- * <p>An asynchronous load does not hold its entry across the cluster, because an eviction would then block a thread that the load may need.
+ * <p>An asynchronous load does not hold its entry, because an eviction would then block a thread that the load may need. It is a {@link PendingLoad}.
  */
 final class SharedCache extends JCacheCache {
     final LongAdder hits = new LongAdder();
     final LongAdder misses = new LongAdder();
     final LongAdder puts = new LongAdder();
     final LongAdder removals = new LongAdder();
+    final CacheFailures failures = new CacheFailures();
+    final CacheThreads threads;
 
-    private final CacheThreads threads;
+    private final AnnulusCache<Object, Object> entries;
 
-    /** The asynchronous loads that callers wait for. A change of the entry removes its load, whose value is then not stored. */
-    private final Map<Object, CompletableFuture<Object>> loads = new ConcurrentHashMap<>();
+    /** The asynchronous loads that callers wait for. After a change of the entry, a caller gets another key, and so loads again. */
+    private final Map<PendingLoad<Object>, CompletableFuture<Object>> loads = new ConcurrentHashMap<>();
 
-    SharedCache(javax.cache.Cache<Object, Object> cache, boolean allowsNull, CacheThreads threads) {
+    SharedCache(AnnulusCache<Object, Object> cache, boolean allowsNull, CacheThreads threads) {
         super(cache, allowsNull);
+        this.entries = cache;
         this.threads = threads;
+    }
+
+    Optional<PendingLoad<Object>> beginLoad(Object key) {
+        return entries.beginLoad(key);
+    }
+
+    void complete(PendingLoad<Object> load, Object value) {
+        puts.add(load.complete(toStoreValue(value)) ? 1 : 0);
     }
 
     @Override
@@ -65,13 +79,14 @@ final class SharedCache extends JCacheCache {
     @Override
     public <T> CompletableFuture<T> retrieve(Object key, Supplier<CompletableFuture<T>> loader) {
         return retrieve(key)
-                .thenCompose(hit -> hit == null ? loadOnce(key, loader) : CompletableFuture.completedFuture(hit.get()))
+                .thenCompose(hit -> hit == null
+                        ? threads.call(() -> beginLoad(key)).thenCompose(load -> loadOnce(key, load, loader))
+                        : CompletableFuture.completedFuture(hit.get()))
                 .thenApply(SharedCache::asExpected);
     }
 
     @Override
     public void put(Object key, Object value) {
-        loads.remove(key);
         super.put(key, value);
         puts.increment();
     }
@@ -90,37 +105,25 @@ final class SharedCache extends JCacheCache {
 
     @Override
     public boolean evictIfPresent(Object key) {
-        loads.remove(key);
         boolean existed = super.evictIfPresent(key);
         removals.add(existed ? 1 : 0);
         return existed;
     }
 
-    @Override
-    public void clear() {
-        loads.clear();
-        super.clear();
-    }
-
-    @Override
-    public boolean invalidate() {
-        loads.clear();
-        return super.invalidate();
-    }
-
-    private <T> CompletableFuture<Object> loadOnce(Object key, Supplier<CompletableFuture<T>> loader) {
+    private <T> CompletableFuture<Object> loadOnce(
+            Object key, Optional<PendingLoad<Object>> pending, Supplier<CompletableFuture<T>> loader) {
         CompletableFuture<Object> load = new CompletableFuture<>();
-        CompletableFuture<Object> running = loads.putIfAbsent(key, load);
-        if (running != null) {
-            return running;
+        Optional<CompletableFuture<Object>> running = pending.map(right -> loads.putIfAbsent(right, load));
+        if (running.isPresent()) {
+            return running.get();
         }
         // Another load may have ended since the caller's miss.
         threads.call(() -> super.lookup(key))
                 .thenCompose(stored -> stored == null
-                        ? loader.get().thenCompose(value -> threads.call(() -> fill(key, value, load)))
+                        ? loader.get().thenCompose(value -> threads.call(() -> fill(pending, value)))
                         : CompletableFuture.completedFuture(fromStoreValue(stored)))
                 .whenComplete((value, failure) -> {
-                    loads.remove(key, load);
+                    pending.ifPresent(loads::remove);
                     if (failure == null) {
                         load.complete(value);
                     } else {
@@ -130,14 +133,8 @@ final class SharedCache extends JCacheCache {
         return load;
     }
 
-    private Object fill(Object key, Object value, CompletableFuture<Object> load) {
-        if (loads.get(key) == load && getNativeCache().putIfAbsent(key, toStoreValue(value))) {
-            puts.increment();
-            if (loads.get(key) != load) {
-                // An eviction may have overtaken the write.
-                getNativeCache().remove(key);
-            }
-        }
+    private Object fill(Optional<PendingLoad<Object>> pending, Object value) {
+        pending.ifPresent(load -> complete(load, value));
         return value;
     }
 

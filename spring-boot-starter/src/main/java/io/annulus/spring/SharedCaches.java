@@ -2,6 +2,7 @@ package io.annulus.spring;
 
 import io.annulus.api.Keyspace;
 import io.annulus.embedded.AnnulusNode;
+import io.annulus.jcache.AnnulusCache;
 import io.annulus.jcache.AnnulusCachingProvider;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -20,6 +21,8 @@ import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.cache.Cache;
+import org.springframework.cache.interceptor.CacheOperationInvocationContext;
+import org.springframework.cache.interceptor.CacheableOperation;
 import org.springframework.cache.jcache.JCacheCacheManager;
 import org.springframework.core.env.Environment;
 
@@ -27,10 +30,10 @@ import org.springframework.core.env.Environment;
 final class SharedCaches extends JCacheCacheManager implements AutoCloseable {
     private final CacheSettings settings;
     private final CacheThreads threads;
-    private final Map<String, FallThroughCache> opened = new ConcurrentHashMap<>();
+    private final Map<String, SharedCache> opened = new ConcurrentHashMap<>();
 
     /** Guarded by this. */
-    private final List<Consumer<FallThroughCache>> observers = new ArrayList<>();
+    private final List<Consumer<SharedCache>> observers = new ArrayList<>();
 
     private SharedCaches(javax.cache.CacheManager manager, CacheSettings settings) {
         super(manager);
@@ -70,14 +73,30 @@ final class SharedCaches extends JCacheCacheManager implements AutoCloseable {
     }
 
     /** Reports each present and future cache once. */
-    synchronized void observe(Consumer<FallThroughCache> observer) {
+    synchronized void observe(Consumer<SharedCache> observer) {
         observers.add(observer);
         opened.values().forEach(observer);
     }
 
+    /**
+     * The caches for one operation of one call. Only {@code @Cacheable} gets its own, because a cache cannot tell its put from that of a
+     * {@code @CachePut}, which must be neither dropped nor allowed to fail silently.
+     */
+    Collection<? extends Cache> viewsFor(
+            CacheOperationInvocationContext<?> context, Collection<? extends Cache> resolved) {
+        return context.getOperation() instanceof CacheableOperation
+                ? resolved.stream().map(this::forCacheable).toList()
+                : resolved;
+    }
+
     /** The cache of another manager stays as it is. */
-    Cache fallingThrough(Cache cache) {
-        return cache == lookupCache(cache.getName()) ? decorateCache(opened.get(cache.getName())) : cache;
+    private Cache forCacheable(Cache cache) {
+        if (cache != lookupCache(cache.getName())) {
+            return cache;
+        }
+        SharedCache shared = opened.get(cache.getName());
+        CacheableCall call = new CacheableCall(shared);
+        return decorateCache(settings.common().cacheFallThrough() ? new FallThroughCache(call, shared.failures) : call);
     }
 
     @Override
@@ -93,10 +112,10 @@ final class SharedCaches extends JCacheCacheManager implements AutoCloseable {
                 Objects.requireNonNullElseGet(getCacheManager().getCache(name), () -> getCacheManager()
                         .createCache(name, settings.configurationOf(name)));
         if (!opened.containsKey(name) || opened.get(name).getNativeCache() != cache) {
-            opened.put(name, new FallThroughCache(new SharedCache(cache, isAllowNullValues(), threads)));
+            opened.put(name, new SharedCache((AnnulusCache<Object, Object>) cache, isAllowNullValues(), threads));
             observers.forEach(observer -> observer.accept(opened.get(name)));
         }
-        return opened.get(name).strict();
+        return opened.get(name);
     }
 
     @Override

@@ -138,6 +138,24 @@ public final class AnnulusCache<K, V> implements Cache<K, V> {
         });
     }
 
+    /**
+     * Call it after a miss and before reading the source, so that a removal during the load wins. Empty if the entry has got a value or is held by
+     * another operation; the loaded value must then not be cached.
+     */
+    public Optional<PendingLoad<V>> beginLoad(K key) {
+        return open().markLoad(key)
+                .map(mark -> new PendingLoad<>(mark, value -> {
+                    open().check(key, value);
+                    return entries.apply(key, Entries.Kind.BLIND, slot -> {
+                        boolean isUnchanged = slot.stored.isVersionOf(mark);
+                        if (isUnchanged) {
+                            slot.setValue(value);
+                        }
+                        return isUnchanged;
+                    });
+                }));
+    }
+
     @Override
     public V getAndPut(K key, V value) {
         return put(key, value, slot -> true, Slot::peek);

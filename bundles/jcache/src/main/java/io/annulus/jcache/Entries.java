@@ -146,6 +146,25 @@ final class Entries<K, V> {
         return result;
     }
 
+    /** The record of a missing entry once it marks a load. Concurrent loads share a mark. Below feature level 3, the entry stays absent. */
+    Optional<Stored> markLoad(K key) {
+        Name name = nameOf(key);
+        store.refresh();
+        Stored found = store.isUpgraded() ? Stored.absent(name) : store.read(name);
+        for (Patience patience = new Patience(store); ; patience.check()) {
+            Stored now = found.at(store.host().millis());
+            if (now.guard().isHeld() || slotOf(key, now).existed) {
+                return Optional.empty();
+            }
+            if (now.guard().marksLoad() || !store.isUpgraded()) {
+                return Optional.of(now);
+            }
+            found = store.write(now.emptied()
+                            .with(now.guard().markingLoad(store.host().millis())))
+                    .current();
+        }
+    }
+
     void put(K key, V value) {
         Name name = nameOf(key);
         try (Turn turn = turns.enter(name)) {

@@ -6,7 +6,7 @@ import java.nio.ByteBuffer;
  * Who holds an entry. It is part of the entry's record, so that one compare-and-set stores a value and frees the entry.
  *
  * @param holder the id of the hold, or 0
- * @param untilMillis the wall time at which the hold lapses unless it is renewed
+ * @param untilMillis the wall time at which the hold lapses unless it is renewed; without a holder, the end of a {@link PendingLoad}, or 0
  * @param next the id of a waiter that gets the entry next, or 0
  * @param doubtMillis until when the writer of a lapsed hold may still change the database, or 0; no value outlives that time
  */
@@ -31,6 +31,8 @@ record Guard(Use use, long holder, long untilMillis, long next, long doubtMillis
     /** The next holder must take the entry within this time. */
     private static final long HANDOVER_MILLIS = 500;
 
+    private static final long LOAD_MILLIS = 3_600_000;
+
     static Guard read(ByteBuffer in) {
         return new Guard(Use.values()[in.get()], in.getLong(), in.getLong(), in.getLong(), in.getLong());
     }
@@ -50,6 +52,15 @@ record Guard(Use use, long holder, long untilMillis, long next, long doubtMillis
 
     boolean isHeld() {
         return use != Use.FREE;
+    }
+
+    boolean marksLoad() {
+        return !isHeld() && untilMillis != 0;
+    }
+
+    /** It holds nothing, and every change of the entry removes it. */
+    Guard markingLoad(long nowMillis) {
+        return new Guard(Use.FREE, 0, nowMillis + LOAD_MILLIS, 0, doubtMillis);
     }
 
     boolean hidesValue() {

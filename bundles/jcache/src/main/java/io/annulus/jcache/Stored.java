@@ -97,6 +97,10 @@ record Stored(Name name, Optional<byte[]> value, long expiryMillis, Guard guard,
         return emptied().with(guard.isHeld() ? guard.atLeast(Guard.Use.OUTDATED) : guard);
     }
 
+    boolean isVersionOf(Stored other) {
+        return version == other.version && keyspace.equals(other.keyspace);
+    }
+
     Stored emptied() {
         return with(Optional.empty(), NEVER);
     }

@@ -23,6 +23,8 @@
  * bytes        the serialized value, which format 2 may lack
  * </pre>
  *
+ * <p>A record of format 2 with an end of the hold, but no holder and no value, marks a pending load.
+ *
  * <p>The Java serialization stream of a Hibernate entity ends with an i32, a hash of the fields of the entity's class. A stream with a
  * class that format 9 did not allow follows the byte 1.
  *
@@ -36,7 +38,7 @@
  * bytes   its name in UTF-8; empty, with both limits 0, for the shared keyspace
  * </pre>
  */
-@Version("0.2.0")
+@Version("0.3.0")
 package io.annulus.jcache;
 
 import org.osgi.annotation.versioning.Version;

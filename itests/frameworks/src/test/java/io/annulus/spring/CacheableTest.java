@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.cache.CacheException;
@@ -33,6 +34,7 @@ import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.interceptor.SimpleKey;
+import org.springframework.cache.jcache.JCacheCache;
 import org.springframework.test.annotation.DirtiesContext;
 import org.springframework.test.context.TestPropertySource;
 import org.springframework.util.LinkedCaseInsensitiveMap;
@@ -145,15 +147,42 @@ class CacheableTest {
                 .forEach(result -> assertEquals(1, result.join()));
     }
 
-    @Test
-    void anEvictionDuringALoadWins() {
-        catalog.futureOnce("evicted", () -> {
-                    catalog.evict("evicted");
-                    return completedFuture("old");
-                })
-                .join();
+    @ParameterizedTest
+    @ValueSource(strings = {"plain", "named", "future", "futureOnce", "mono", "fluxOnce"})
+    void aChangeDuringALoadWins(String form) {
+        // The changes bypass Spring, as those of another instance do.
+        javax.cache.Cache<Object, Object> elsewhere = ((JCacheCache) caches.getCache("items")).getNativeCache();
+        String key = "raced " + form;
 
-        assertEquals("new", catalog.item("evicted", () -> "new"));
+        load(form, key, () -> elsewhere.remove(key));
+        assertNull(elsewhere.get(key));
+        load(form, key, elsewhere::clear);
+        assertNull(elsewhere.get(key));
+        load(form, key, () -> catalog.change(key, "new"));
+        assertEquals("new", elsewhere.getAndRemove(key));
+        load(form, key, () -> {});
+        assertEquals(form.equals("fluxOnce") ? List.of("old") : "old", elsewhere.get(key));
+    }
+
+    private void load(String form, String key, Runnable meanwhile) {
+        Supplier<Object> method = () -> {
+            CompletableFuture.runAsync(meanwhile).join();
+            return "old";
+        };
+        Object result =
+                switch (form) {
+                    case "plain" -> catalog.item(key, method);
+                    case "named" -> catalog.itemOfNamedManager(key, method);
+                    case "future" ->
+                        catalog.future(key, () -> completedFuture(method.get())).join();
+                    case "futureOnce" ->
+                        catalog.futureOnce(key, () -> completedFuture(method.get()))
+                                .join();
+                    case "mono" -> catalog.mono(key, Mono.fromSupplier(method)).block();
+                    default ->
+                        catalog.fluxOnce(key, Mono.fromSupplier(method).flux()).blockLast();
+                };
+        assertEquals("old", result);
     }
 
     @Test

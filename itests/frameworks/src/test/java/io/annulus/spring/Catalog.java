@@ -53,6 +53,11 @@ class Catalog {
         return method.get();
     }
 
+    @Cacheable(cacheNames = "items", key = "#key", cacheManager = "cacheManager")
+    public Object itemOfNamedManager(Object key, Supplier<Object> method) {
+        return method.get();
+    }
+
     @Cacheable(cacheNames = "items", key = "#key", sync = true)
     public Object itemOnce(Object key, Supplier<Object> method) {
         return method.get();

@@ -54,6 +54,7 @@ class FallThroughTest {
                 result,
                 catalog.futureOnce("k", () -> completedFuture(method.get())).join());
         assertSame(result, catalog.mono("k", Mono.fromSupplier(method)).block());
-        assertEquals(5, calls.get());
+        assertSame(result, catalog.itemOfNamedManager("k", method));
+        assertEquals(6, calls.get());
     }
 }
