@@ -3,6 +3,7 @@ package io.annulus.replication;
 import static io.annulus.replication.Cluster.bytes;
 import static io.annulus.replication.Cluster.text;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.api.Keyspace;
@@ -15,13 +16,16 @@ import io.annulus.api.admin.FeatureLevel;
 import io.annulus.api.cluster.MemberStatus;
 import io.annulus.api.feed.Changes;
 import io.annulus.api.feed.FeedCursor;
+import io.annulus.api.feed.KeyListener;
 import io.annulus.api.feed.Subscription;
 import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.replication.context.KeyspaceRules;
+import io.annulus.replication.feed.RegisteredFeed;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -110,6 +114,62 @@ class FeedTest {
         cluster.runMillis(2_000);
         assertEquals(List.of("a=1", "before=2"), followed.stream().distinct().toList());
         assertEquals(List.of("before=0", "before=2"), watched);
+    }
+
+    @Test
+    void gapEndsOnlyTheFeedOfAListenerThatDoesNotHandleIt() {
+        List<String> ignoring = new ArrayList<>();
+        List<String> handling = new ArrayList<>();
+        cluster.host(2).membership.believeOnAnotherDisk(cluster.members().get(2).node());
+        Subscription ended = handles.get(0).follow(cursor, new Recorder(ignoring));
+        Subscription running = handles.get(0).follow(cursor, new Recorder(handling) {
+            @Override
+            public void onGap(String reason) {
+                handling.add("gap");
+            }
+        });
+        put("a", "1");
+        cluster.runMillis(2_000);
+
+        assertTrue(cluster.failure(IllegalStateException.class, ended.ended())
+                .getMessage()
+                .contains("has lost its data"));
+        assertEquals(List.of(), ignoring);
+        assertEquals("gap", handling.get(0));
+        assertTrue(handling.containsAll(List.of("a=1", "cursor")), handling.toString());
+        assertFalse(running.ended().toCompletableFuture().isDone());
+    }
+
+    @Test
+    void serviceThatIgnoresGapsStartsWithEveryKeyAndTombstone() {
+        put("gone", "1");
+        cluster.await(handles.get(1).delete(bytes("gone"), WriteOptions.all()));
+        List<String> seen = new ArrayList<>();
+        Keyspace keyspace = handles.get(0);
+        keyspace.follow(FeedCursor.now(), new RegisteredFeed(new Recorder(seen), keyspace.records()));
+        cluster.runMillis(2_000);
+        put("later", "2");
+        cluster.runMillis(2_000);
+
+        assertEquals(Set.of("before=0", "gone=", "later=2", "cursor"), Set.copyOf(seen));
+    }
+
+    private static class Recorder implements KeyListener {
+        private final List<String> calls;
+
+        Recorder(List<String> calls) {
+            this.calls = calls;
+        }
+
+        @Override
+        public void onChange(byte[] key, ReadResult now) {
+            calls.add(describe(key, now));
+        }
+
+        @Override
+        public void onCursor(FeedCursor next) {
+            calls.add("cursor");
+        }
     }
 
     @Test

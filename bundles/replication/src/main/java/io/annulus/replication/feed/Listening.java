@@ -161,14 +161,30 @@ abstract class Listening extends Underway implements Subscription {
 
     /** Calls the listener, on a callback thread. */
     final void tell(Consumer<KeyListener> call) {
-        if (isOver.get()) {
-            return;
-        }
         try {
-            ClassLoaders.runAs(subscriber.listener(), () -> call.accept(subscriber.listener()));
+            call(call);
         } catch (RuntimeException e) {
             LOG.error("A listener of keyspace '{}' failed. It will get later changes.", subscriber.keyspace(), e);
         }
+    }
+
+    /** As {@link #tell}, but it throws what the listener throws. */
+    final void call(Consumer<KeyListener> call) {
+        if (!isOver.get()) {
+            ClassLoaders.runAs(subscriber.listener(), () -> call.accept(subscriber.listener()));
+        }
+    }
+
+    /** Few programs look at {@link #ended}, so the failure is also a problem of the node until the subscription is closed. */
+    final void fail(String message, Throwable cause) {
+        LOG.error("{}", message, cause);
+        List<Problem> failed = List.of(Problem.degraded("subscriptions", message));
+        problem.cancel();
+        problem = node.runtime().problems().add(() -> failed);
+        if (isOver.get()) {
+            problem.cancel();
+        }
+        ended.deliverFailure(new IllegalStateException(message, cause));
     }
 
     private boolean end() {

@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** The watches and feeds of one consumer's handle. Any thread; never blocks. */
@@ -65,7 +66,7 @@ public final class Notifications {
         Optional<FeedWaits> waits = Optional.of(new FeedWaits(caller.node()));
         return new FeedFollower(
                         subscriber(listener),
-                        from -> poll(from, waits),
+                        from -> catchUp(listener, from).orElseGet(() -> poll(from, waits)),
                         cursor,
                         !caller.merging().isAsked())
                 .start();
@@ -74,6 +75,12 @@ public final class Notifications {
     public CompletionStage<Changes> changes(FeedCursor cursor) {
         requireFeed(cursor);
         return poll(cursor, Optional.empty());
+    }
+
+    private Optional<CompletionStage<Changes>> catchUp(KeyListener listener, FeedCursor at) {
+        return listener instanceof RegisteredFeed service
+                ? service.catchUp(at, page -> readAll(page, key -> neverOlder()))
+                : Optional.empty();
     }
 
     private CompletionStage<Changes> poll(FeedCursor cursor, Optional<FeedWaits> waits) {
@@ -87,27 +94,30 @@ public final class Notifications {
     private CompletionStage<Changes> read(FeedPoll.Polled page) {
         List<byte[]> changed =
                 page.floors().keySet().stream().map(ByteBuffer::array).toList();
+        return readAll(changed, key -> atLeast(key, page.floors().get(ByteBuffer.wrap(key))))
+                .thenApply(items -> new Changes(items, page.next(), page.hasMore(), page.gap()));
+    }
+
+    private CompletionStage<List<Item>> readAll(List<byte[]> all, Function<byte[], ReadOptions> options) {
         return Batches.each(
                         caller,
-                        changed,
+                        all,
                         0,
                         Long.MAX_VALUE,
-                        index -> keys.get(
-                                changed.get(index),
-                                atLeast(changed.get(index), page.floors().get(ByteBuffer.wrap(changed.get(index))))))
-                .thenApply(results -> new Changes(
-                        results.stream()
-                                .map(each -> new Item(each.key(), each.orElseThrow()))
-                                .toList(),
-                        page.next(),
-                        page.hasMore(),
-                        page.gap()));
+                        index -> keys.get(all.get(index), options.apply(all.get(index))))
+                .thenApply(results -> results.stream()
+                        .map(each -> new Item(each.key(), each.orElseThrow()))
+                        .toList());
     }
 
     /** The member that logged a write may be the only one that has it yet. */
     private ReadOptions atLeast(byte[] key, Floor floor) {
         Session session = SessionKey.sessionAfter(caller.settings().name(), Token.of(key), floor);
-        return (isSynced() ? ReadOptions.atomic() : ReadOptions.quorum()).withSession(session);
+        return neverOlder().withSession(session);
+    }
+
+    private ReadOptions neverOlder() {
+        return isSynced() ? ReadOptions.atomic() : ReadOptions.quorum();
     }
 
     private boolean isSynced() {

@@ -12,6 +12,7 @@ import io.annulus.api.ring.RingState.Standing;
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.NodeRuntime;
 import io.annulus.replication.Replication;
+import io.annulus.replication.feed.RegisteredFeed;
 import io.annulus.spi.health.ClassLoaders;
 import io.annulus.spi.text.EscapedLog;
 import io.annulus.support.config.Texts;
@@ -255,7 +256,7 @@ final class OfferedKeyspace {
                     "Set either " + KeyListener.WATCH + " to a key, or " + KeyListener.FEED + " to true.");
         }
         Subscription subscription = isFeed
-                ? handle.follow(FeedCursor.now(), new RegisteredFeed(listener))
+                ? handle.follow(FeedCursor.now(), new RegisteredFeed(listener, handle.records()))
                 : handle.watch(properties.get(KeyListener.WATCH).getBytes(StandardCharsets.UTF_8), listener);
         return subscription::close;
     }
