@@ -11,6 +11,7 @@ import io.annulus.storage.sstable.SSTable;
 import io.annulus.storage.sstable.SSTableInfo;
 import io.annulus.storage.sstable.Summary;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
@@ -42,6 +43,9 @@ final class Versions {
 
     /** Those of them that did not have the key. */
     private int empty;
+
+    /** The memtable with the newest entry, if only a join shows whether the older runs add to that. */
+    private Optional<Memtable> unmarked = Optional.empty();
 
     private boolean isEnded;
     private boolean isComplete = true;
@@ -80,7 +84,10 @@ final class Versions {
      */
     static Versions of(TableView view, Healed healed, EntryKey place, RecordJoin join, Blocks blocks) {
         Versions versions = new Versions(place, join);
-        versions.add(view.active().get(place), Summary.ANY_RANK);
+        versions.add(view.active().lookUp(place), Summary.ANY_RANK);
+        if (versions.newest.isPresent() && !versions.isEnded && versions.rank == RecordJoin.NO_RANK) {
+            versions.unmarked = Optional.of(view.active());
+        }
         List<Memtable> frozen = view.frozen();
         for (int i = 0; i < frozen.size() && !versions.isEnded; i++) {
             versions.add(frozen.get(i).getUnlessOutranked(place, versions.rank), Summary.ANY_RANK);
@@ -189,6 +196,9 @@ final class Versions {
         Optional<byte[]> record = found.live();
         if (record.isPresent()) {
             join.verify(record.get());
+            if (unmarked.isPresent() && Arrays.equals(record.get(), newest.get().record())) {
+                unmarked.get().markComplete(place);
+            }
         }
         return record;
     }

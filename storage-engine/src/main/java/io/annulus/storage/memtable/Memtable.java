@@ -100,6 +100,27 @@ public final class Memtable {
         return arc.isAt(floor, place) ? Optional.of(entry(floor, place, RecordCopier.FRESH)) : Optional.empty();
     }
 
+    /** As {@link #get}, but a record that is {@linkplain #markComplete complete} hides the older runs. */
+    public Optional<StoredEntry> lookUp(EntryKey place) {
+        TokenArc arc = arcs.getAcquire(place.token().arc(ARC_BITS));
+        int floor = arc == null ? 0 : arc.floor(place);
+        if (arc == null || !arc.isAt(floor, place)) {
+            return Optional.empty();
+        }
+        // The mark is read first, so that the record is no older than the one that earned it.
+        boolean isComplete = nodes.isComplete(floor);
+        StoredEntry entry = entry(floor, place, RecordCopier.FRESH);
+        return Optional.of(isComplete && !entry.kind().hidesOlder() ? entry.with(EntryKind.REPLACEMENT) : entry);
+    }
+
+    /**
+     * Records that the older runs add nothing to the entry of a place, which must exist. That stays true, because they gain nothing, and the
+     * entry only grows or hides them. Any thread.
+     */
+    public void markComplete(EntryKey place) {
+        nodes.markComplete(arcs.getAcquire(place.token().arc(ARC_BITS)).floor(place));
+    }
+
     /** As {@link #get} of a frozen memtable, but may leave out a record that adds nothing to a newer one of the given rank. */
     public Optional<StoredEntry> getUnlessOutranked(EntryKey place, long rank) {
         TokenArc arc = arcs.getAcquire(place.token().arc(ARC_BITS));

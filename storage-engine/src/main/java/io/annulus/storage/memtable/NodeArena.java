@@ -20,7 +20,11 @@ final class NodeArena {
 
     private static final int FIRST_SLAB_WORDS = 1 << 7;
 
+    /** The low half is the next node, and the high half may have {@link #COMPLETE}. */
     private static final int NEXT = 0;
+
+    private static final long COMPLETE = 1L << Integer.SIZE;
+
     private static final int RECORD = 1;
     private static final int HIGH = 2;
     private static final int LOW = 3;
@@ -72,7 +76,18 @@ final class NodeArena {
     }
 
     void setNext(int node, int next) {
-        WORD.setRelease(slabs[slab(node)], offset(node) + NEXT, (long) next);
+        long[] array = slabs[slab(node)];
+        int at = offset(node) + NEXT;
+        WORD.setRelease(array, at, (long) WORD.getAcquire(array, at) & COMPLETE | next);
+    }
+
+    /** Any thread. The mark is lost if the writer links a node behind this one at the same time. */
+    void markComplete(int node) {
+        WORD.getAndBitwiseOr(slabs[slab(node)], offset(node) + NEXT, COMPLETE);
+    }
+
+    boolean isComplete(int node) {
+        return ((long) WORD.getAcquire(slabs[slab(node)], offset(node) + NEXT) & COMPLETE) != 0;
     }
 
     long record(int node) {
