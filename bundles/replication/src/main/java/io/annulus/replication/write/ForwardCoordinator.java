@@ -117,6 +117,14 @@ final class ForwardCoordinator extends Underway {
         return true;
     }
 
+    /** As {@link #start}, for an update that this node has refused in its place among the owners. */
+    boolean startAfterSelf() {
+        while (tried < order.length && !node.isSelf(placement.readers().get(order[tried]))) {
+            tried++;
+        }
+        return start();
+    }
+
     private boolean askNext() {
         List<RingMember> owners = placement.readers();
         while (tried < order.length) {

@@ -32,6 +32,10 @@ record Put(
         return new Put(keyspace, command.within(leftMillis), reroute, receiver, record);
     }
 
+    Put endingIn(Completion<PutOutcome> receiver) {
+        return new Put(keyspace, command, reroute, receiver, known);
+    }
+
     /** Returns the unwritten command, with the time that is left, to whoever chose the coordinator. */
     void handBack(long leftMillis) {
         reroute.accept(command.within(leftMillis));

@@ -165,12 +165,28 @@ public final class Writes {
     /** All nodes give an update to the first owner that takes it, however slow that is. */
     private void update(Put put, Placement placement) {
         boolean isAble = !local.isFenced() && !local.isOutdated() && !lacksSpace(put.keyspace(), put.command());
-        Optional<Consumer<Put>> here = isAble ? Optional.of(own -> coordinate(own, placement)) : Optional.empty();
+        Optional<Consumer<Put>> here = isAble ? Optional.of(own -> orderHere(own, placement)) : Optional.empty();
         if (isAble && node.isSelf(placement.readers().get(0))) {
-            coordinate(put, placement);
+            orderHere(put, placement);
         } else if (!new ForwardCoordinator(node, reads, put, placement, here).start()) {
             coordinate(put, placement);
         }
+    }
+
+    /** If this node turns out to be unable, the owners after it get their turn, as they do when it refuses another node's update. */
+    private void orderHere(Put put, Placement placement) {
+        long startNanos = node.now();
+        Completion<PutOutcome> caller = put.completion();
+        Consumer<Throwable> onFailure = cause -> {
+            long leftMillis = put.command().timeoutMillis() - node.millisSince(startNanos);
+            Put left = put.knowing(Optional.empty(), leftMillis, caller);
+            if (!(cause instanceof UnavailableException)
+                    || leftMillis <= 0
+                    || !new ForwardCoordinator(node, reads, left, placement, Optional.empty()).startAfterSelf()) {
+                caller.onFailure(cause);
+            }
+        };
+        coordinate(put.endingIn(Completion.of(caller::onResult, onFailure)), placement);
     }
 
     private boolean coordinatesHere(KeyspaceState keyspace, Placement placement) {
