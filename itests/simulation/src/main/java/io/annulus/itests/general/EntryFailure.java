@@ -4,11 +4,15 @@ import io.annulus.api.AnnulusException;
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.admin.Problem;
 import io.annulus.api.cluster.NodeId;
+import io.annulus.api.ring.ReplicaSet;
+import io.annulus.api.ring.Replicas;
 import io.annulus.api.ring.Ring;
+import io.annulus.api.ring.RingState;
 import io.annulus.api.ring.Token;
 import io.annulus.itests.general.Connectivity.Side;
 import io.annulus.testkit.wiring.SimulatedAnnulus;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** A default call that has failed. Every call must succeed on a whole ring, and a put or delete wherever W members are connected. */
@@ -39,15 +43,30 @@ record EntryFailure(Key key, EntryCall failed, AnnulusException failure) {
                                 || problem.kind().equals("doubt") && !failed.isPlainWrite());
     }
 
-    /** A joiner counts toward W, and later is read from, before it is a member. While it is down, a key with one or two copies lacks a quorum. */
+    /**
+     * A joiner counts toward W, is read from, and is the witness of a moved directory before it is a member. While it is down, a key can
+     * therefore lack a quorum.
+     */
     private boolean hasEnoughNodes(Side side) {
+        Ring ring = Region.ringOf(failed.call.node());
         Set<NodeId> connected = side.nodes.stream().map(Region::idOf).collect(Collectors.toSet());
-        var replicas = Region.ringOf(failed.call.node())
-                .replicas(Token.of(key.bytes()), failed.call.keyspace().settings());
-        long readable = replicas.read().list().owners().stream()
-                .filter(owner -> connected.contains(owner.node()))
-                .count();
-        return readable >= replicas.read().majority()
+        if (ring.targetMembers().stream().allMatch(member -> connected.contains(member.node()))) {
+            return true;
+        }
+        Set<NodeId> admitted = side.nodes.stream()
+                .filter(node -> node.annulus().orElseThrow().ring().standing() != RingState.Standing.AMNESIAC)
+                .map(Region::idOf)
+                .collect(Collectors.toSet());
+        Replicas replicas =
+                ring.replicas(Token.of(key.bytes()), failed.call.keyspace().settings());
+        Predicate<ReplicaSet> hasReaders = set -> set.list().owners().stream()
+                        .filter(owner -> admitted.contains(owner.node()))
+                        .count()
+                >= set.reads();
+        boolean mayWriteBack = replicas.read().reads() >= replicas.read().majority();
+        boolean isReadable = hasReaders.test(replicas.read())
+                && (!mayWriteBack || replicas.write().stream().allMatch(hasReaders));
+        return (isReadable || failed.isPlainWrite())
                 && replicas.write().stream().allMatch(set -> connected.size() >= set.writes());
     }
 
