@@ -81,6 +81,7 @@ import io.annulus.replication.region.HostedKeyspace;
 import io.annulus.replication.region.NodeHost;
 import io.annulus.replication.replica.BallotFloors;
 import io.annulus.replication.replica.DirectoryAge;
+import io.annulus.replication.replica.HintAges;
 import io.annulus.replication.replica.HintedRecords;
 import io.annulus.replication.replica.LocalReplica;
 import io.annulus.replication.replica.PastPurges;
@@ -187,15 +188,20 @@ final class RequestPath {
         Journal journal = new Journal(node, storage, versioning, config.journalBytes(), changes);
         local = new LocalReplica(node, environment.rings(), storage, versioning, intake, journal, age);
 
+        HintAges hintAges = new HintAges(node, versioning, local, age, horizon, inherited);
         reads = new Reads(
-                node, new HintedRecords(node, local, hints, versioning), versioning, admission, maintenance, load);
+                node,
+                new HintedRecords(node, local, hints, hintAges, versioning),
+                versioning,
+                admission,
+                maintenance,
+                load);
         discards = new Discards(runtime);
         composer = new RecordComposer(node, versioning, environment.dots(), retention, discards);
         writes = new Writes(node, local, keeper, composer, reads, admission, load);
         outcomes = new Outcomes(node, versioning, retention, intake, local, reads, writes);
 
         WriteIds writeIds = new WriteIds(runtime.time(), runtime.random().nextLong(), config.writeIdBytes());
-
         localReads = new LocalReads(node, local, maintenance, versioning, writeIds);
         cutoffs = new Cutoffs(
                 node, versioning, new BallotFloors(storage.system()), new ExpiredValues(node, local, versioning));
@@ -212,7 +218,7 @@ final class RequestPath {
         HintStore held = openHeldHints();
         mayHoldHints = () -> !HintStore.isEmpty(hints.status().with(held.status()));
         forgetter = newForgetter(retention);
-        handoff = newHandoff(held);
+        handoff = newHandoff(held, hintAges);
         leaveReport = new LeaveReport(node, environment.rings(), storage, mayHoldHints);
         tenure = new TenureKeeper(node, storage, leaveReport, hints);
         lateDeletes = new LateDeletes(node, purged, retention, age, tenure);
@@ -318,10 +324,10 @@ final class RequestPath {
                 leases.purgedTokens());
     }
 
-    private HintedHandoff newHandoff(HintStore held) {
+    private HintedHandoff newHandoff(HintStore held, HintAges hintAges) {
         return new HintedHandoff(
                 node,
-                new HintedHandoff.Stores(hints, held, horizon, inherited),
+                new HintedHandoff.Stores(hints, held, hintAges),
                 environment.versioning(),
                 local,
                 age,

@@ -21,14 +21,13 @@ import io.annulus.replication.hint.HintIntake;
 import io.annulus.replication.hint.HintLimit;
 import io.annulus.replication.hint.HintStore;
 import io.annulus.replication.hint.HintTransport;
-import io.annulus.replication.hint.InheritedHints;
 import io.annulus.replication.hint.RecordDelivery;
 import io.annulus.replication.read.GetCommand;
 import io.annulus.replication.read.ReadOutcome;
 import io.annulus.replication.read.Reads;
 import io.annulus.replication.replica.DirectoryAge;
+import io.annulus.replication.replica.HintAges;
 import io.annulus.replication.replica.LocalReplica;
-import io.annulus.replication.replica.PurgeHorizon;
 import io.annulus.spi.repair.StaleCheck;
 import io.annulus.spi.ring.Generation;
 import io.annulus.spi.ring.RingKeyspaces;
@@ -61,8 +60,7 @@ final class HintDelivery implements HintTransport {
 
     private final NodeContext node;
     private final HintStore hints;
-    private final PurgeHorizon horizon;
-    private final InheritedHints inherited;
+    private final HintAges ages;
     private final OldRecords old;
     private final RecordFormat versioning;
     private final LocalReplica local;
@@ -82,8 +80,7 @@ final class HintDelivery implements HintTransport {
         this.startNanos = node.now();
         this.node = node;
         this.hints = stores.hints();
-        this.horizon = stores.horizon();
-        this.inherited = stores.inherited();
+        this.ages = stores.ages();
         this.old = new OldRecords(node, versioning, stores.held());
         this.versioning = versioning;
         this.local = local;
@@ -164,23 +161,10 @@ final class HintDelivery implements HintTransport {
             receiver.accept(true);
             return;
         }
-        age.learnPurges(isKnown -> checkAge(owner, keyspace, key, record, isKnown, receiver));
-    }
-
-    private void checkAge(
-            NodeId owner, String keyspace, byte[] key, byte[] record, boolean knowsPurges, Consumer<Boolean> receiver) {
-
-        if (!knowsPurges || node.clock().isUndecided()) {
-            // As after a suspension, when the hint may be older than it seems.
-            receiver.accept(false);
-        } else if (versioning.view(versioning.withoutExpired(record, node.time().millis())).siblings().stream()
-                .noneMatch(value ->
-                        horizon.mayHavePassed(inherited.earliestMillis(versioning.earliestMillis(record, value))))) {
-            judge(owner, keyspace, key, record, StaleCheck.NO_HORIZON, receiver);
-        } else {
-            horizon.confirmed(announced -> announced.ifPresentOrElse(
-                    millis -> judge(owner, keyspace, key, record, millis, receiver), () -> receiver.accept(false)));
-        }
+        ages.check(
+                record,
+                known -> known.ifPresentOrElse(
+                        check -> judge(owner, keyspace, key, record, check, receiver), () -> receiver.accept(false)));
     }
 
     /** After a missed restore, hints are dropped until none is left. Newer ones among them are optional, because this node is no stand-in. */
@@ -195,17 +179,7 @@ final class HintDelivery implements HintTransport {
     }
 
     private void judge(
-            NodeId owner,
-            String keyspace,
-            byte[] key,
-            byte[] record,
-            long announcedMillis,
-            Consumer<Boolean> receiver) {
-        if (node.isClosed() || inherited.widen(age.check()).hasSuspects(record) && !knowsItsPlace()) {
-            receiver.accept(false);
-            return;
-        }
-        StaleCheck check = inherited.widen(age.checkOfHints(announcedMillis));
+            NodeId owner, String keyspace, byte[] key, byte[] record, StaleCheck check, Consumer<Boolean> receiver) {
         Optional<KeyspaceState> state = node.keyspaces().findOnWire(keyspace);
         if (!check.hasSuspects(record)) {
             replay(owner, keyspace, key, record, receiver);
@@ -223,11 +197,6 @@ final class HintDelivery implements HintTransport {
         } else {
             receiver.accept(false);
         }
-    }
-
-    /** Until then the node may take itself for a member although it was removed or rolled back. */
-    private boolean knowsItsPlace() {
-        return age.isCurrent() && node.membership().isCurrent() && !local.isChecking() && !age.isOutdated();
     }
 
     /** Delivers a hint whatever its age. */

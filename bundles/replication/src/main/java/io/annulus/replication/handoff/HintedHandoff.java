@@ -11,18 +11,17 @@ import io.annulus.replication.context.Routes;
 import io.annulus.replication.hint.HintIntake;
 import io.annulus.replication.hint.HintReplayer;
 import io.annulus.replication.hint.HintStore;
-import io.annulus.replication.hint.InheritedHints;
 import io.annulus.replication.read.Reads;
 import io.annulus.replication.replica.DirectoryAge;
+import io.annulus.replication.replica.HintAges;
 import io.annulus.replication.replica.LocalReplica;
-import io.annulus.replication.replica.PurgeHorizon;
 import io.annulus.spi.version.RecordFormat;
 
 /** Replays this node's hints and throttles the hints that other nodes send. Owned by the event loop. */
 public final class HintedHandoff {
 
     /** Where hints wait, where they are held back, and what decides between the two. */
-    public record Stores(HintStore hints, HintStore held, PurgeHorizon horizon, InheritedHints inherited) {}
+    public record Stores(HintStore hints, HintStore held, HintAges ages) {}
 
     private final NodeContext node;
     private final HintDelivery delivery;

@@ -16,7 +16,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /** Shows reads the writes that this node holds for other owners, before hinted handoff has delivered them. Owned by the event loop. */
-public record HintedRecords(NodeContext node, LocalReplica local, HintStore hints, RecordFormat versioning) {
+public record HintedRecords(
+        NodeContext node, LocalReplica local, HintStore hints, HintAges ages, RecordFormat versioning) {
 
     public void register(Routes routes) {
         routes.on(
@@ -68,17 +69,26 @@ public record HintedRecords(NodeContext node, LocalReplica local, HintStore hint
                 request.keyspace(),
                 request.key(),
                 Completion.of(
-                        hint -> {
-                            hint.filter(this::mayShow).ifPresent(found::add);
-                            ended.run();
-                        },
+                        hint -> hint.filter(record -> local.isSound(record)
+                                        && !local.directory().hasMissedRestore())
+                                .ifPresentOrElse(record -> show(record, found, ended), ended),
                         unreadable -> ended.run()));
     }
 
-    /** An old value may have been deleted and purged, which only its delivery checks. */
-    private boolean mayShow(byte[] hint) {
-        return local.isSound(hint)
-                && !local.hasSuspects(hint)
-                && !local.directory().hasMissedRestore();
+    /** A read sees a hint that its delivery would pass on. Without a verdict it does not end, and the reader asks again. */
+    private void show(byte[] hint, List<byte[]> found, Runnable ended) {
+        if (ages.isYoung(hint)) {
+            found.add(hint);
+            ended.run();
+            return;
+        }
+        ages.check(
+                hint,
+                known -> known.ifPresent(check -> {
+                    if (!check.hasSuspects(hint)) {
+                        found.add(hint);
+                    }
+                    ended.run();
+                }));
     }
 }
