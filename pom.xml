@@ -726,6 +726,7 @@
                 <exclude>io/annulus/itests/**</exclude>
                 <!-- Blocking calls on the threads of consumers. -->
                 <exclude>io/annulus/api/transfer/**</exclude>
+                <exclude>io/annulus/spi/file/**</exclude>
                 <exclude>io/annulus/spi/storage/OnDisk.class</exclude>
                 <exclude>io/annulus/shell/command/ExportFiles.class</exclude>
                 <exclude>io/annulus/jcache/**</exclude>

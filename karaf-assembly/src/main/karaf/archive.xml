@@ -11,6 +11,9 @@
       <outputDirectory />
       <excludes>
         <exclude>bin/**</exclude>
+        <exclude>data/**</exclude>
+        <exclude>deploy/**</exclude>
+        <exclude>etc/**</exclude>
       </excludes>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>
@@ -23,6 +26,18 @@
       </includes>
       <fileMode>0755</fileMode>
       <directoryMode>0755</directoryMode>
+    </fileSet>
+    <fileSet>
+      <!-- These get passwords and keys, also before the first start. -->
+      <directory>${project.build.directory}/assembly</directory>
+      <outputDirectory />
+      <includes>
+        <include>data/**</include>
+        <include>deploy/**</include>
+        <include>etc/**</include>
+      </includes>
+      <fileMode>0600</fileMode>
+      <directoryMode>0700</directoryMode>
     </fileSet>
   </fileSets>
 </assembly>

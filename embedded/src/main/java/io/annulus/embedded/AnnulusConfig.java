@@ -40,7 +40,8 @@ import java.util.stream.Stream;
  * listeners only if it gets {@link #keyspaces()} unchanged.
  *
  * @param node the name, address, rack, weight, seeds and data directory
- * @param clusterKey the file of the cluster key, the same on all nodes; without one, the node binds only to loopback addresses
+ * @param clusterKey the file of the cluster key, the same on all nodes; without one, the node binds only to loopback addresses, and
+ *     reaches only nodes of the same user
  * @param keyspaces the keyspaces to open at the start, the same on all nodes
  * @param limits the memory and disk limits
  */

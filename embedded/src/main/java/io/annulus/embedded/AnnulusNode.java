@@ -66,9 +66,7 @@ import io.annulus.support.loop.LoopCall;
 import io.annulus.transport.NodeIdentity;
 import io.annulus.transport.TransportConfig;
 import io.annulus.transport.aeron.AeronMessenger;
-import io.annulus.transport.aeron.KeyFile;
-import io.annulus.transport.aeron.KeyWatch;
-import io.annulus.transport.seal.Keyring;
+import io.annulus.transport.aeron.NodeKey;
 import io.annulus.versioning.DotSource;
 import io.annulus.versioning.RecordVersioning;
 import java.io.IOException;
@@ -149,7 +147,7 @@ public final class AnnulusNode implements AutoCloseable {
             if (node.runtime.isInMemory()) {
                 node.wireInMemory(config);
             } else {
-                node.wire(config, keyringOf(config.clusterKey().map(KeyFile::new)));
+                node.wire(config);
             }
             config.extras().mergeFunctions().forEach(node.replication::offer);
             config.extras().listeners().forEach(node.replication::listen);
@@ -190,18 +188,6 @@ public final class AnnulusNode implements AutoCloseable {
         }
     }
 
-    private static Optional<Keyring> keyringOf(Optional<KeyFile> keys) throws IOException {
-        if (keys.isEmpty()) {
-            return Optional.empty();
-        }
-        Optional<Keyring> keyring = keys.get().keyring();
-        if (keyring.isEmpty()) {
-            throw new IOException(
-                    "The key file " + keys.get().path() + " does not exist. Copy it from a node of the cluster.");
-        }
-        return keyring;
-    }
-
     /** Reads the node's identity, and refuses a new node before anything is written if one of its files has doubts. */
     private NodeSettings identity() {
         DiskNames stored = new DiskNames();
@@ -222,7 +208,8 @@ public final class AnnulusNode implements AutoCloseable {
         startCores(config, config.node(), memory.storage().engine(), memory.messenger());
     }
 
-    private void wire(AnnulusConfig config, Optional<Keyring> keyring) throws IOException {
+    private void wire(AnnulusConfig config) throws IOException {
+        Optional<NodeKey> key = ConfiguredKeys.inUse(config, keys.values(TransportKeys.FILE));
         NodeSettings settings = identity();
         DiskStorage storage = RememberedStorage.open(config, keys, settings, runtime.loop());
         parts.push(storage);
@@ -234,18 +221,14 @@ public final class AnnulusNode implements AutoCloseable {
                 TransportConfig.of(transport),
                 new NodeIdentity(settings.node(), storage.identity().storeId(), settings.endpoint()),
                 TransportConfig.bindAddress(transport, settings.endpoint()),
-                keyring,
+                key.map(NodeKey::keyring),
                 runtime.loop(),
                 runtime.time());
         parts.push(messenger);
         traffic = messenger;
         parts.push(runtime.problems().add(messenger::problems)::cancel);
         NodeHistory.record(runtime.loop(), storage.system(), settings.rack(), messenger.clusterName());
-        keyring.ifPresent(ring -> {
-            KeyWatch watch = new KeyWatch(new KeyFile(config.clusterKey().orElseThrow()), ring, runtime);
-            watch.start();
-            parts.push(watch);
-        });
+        key.ifPresent(used -> parts.push(used.watch(runtime)));
         startCores(config, settings, storage, messenger);
         List<Object> services =
                 List.of(annulus(), topology(), regions(), repair, backups, storage, messenger, runtime, access);

@@ -1,13 +1,12 @@
 package io.annulus.embedded;
 
+import io.annulus.spi.file.PrivateFiles;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.jar.Attributes;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
@@ -25,9 +24,9 @@ final class ClientJar {
         byte[] content = content(socket);
         Path jar = directory.resolve(NAME);
         Files.deleteIfExists(jar);
-        Files.createFile(jar, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
         try {
-            return Files.write(jar, content, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS);
+            PrivateFiles.write(jar, content, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
+            return jar;
         } catch (IOException e) {
             Files.deleteIfExists(jar);
             throw e;

@@ -1,7 +1,11 @@
 package io.annulus.embedded;
 
 import io.annulus.api.cluster.ClusterKeys;
+import io.annulus.support.config.Values;
+import io.annulus.transport.TransportConfig;
 import io.annulus.transport.aeron.KeyFile;
+import io.annulus.transport.aeron.NodeKey;
+import io.annulus.transport.aeron.UserKey;
 import io.annulus.transport.seal.ClusterKey;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,6 +15,15 @@ import java.util.Optional;
 
 /** The key file of an embedded node, for commands. Without one, a new key goes into the working directory and is not in use. */
 record ConfiguredKeys(Optional<Path> configured) implements ClusterKeys {
+
+    /** The cluster key, or else the key of the node's user. */
+    static Optional<NodeKey> inUse(AnnulusConfig config, Values transport) throws IOException {
+        return config.clusterKey().isPresent()
+                ? Optional.of(NodeKey.in(new KeyFile(config.clusterKey().get())))
+                : UserKey.of(
+                        TransportConfig.of(transport),
+                        TransportConfig.bindAddress(transport, config.node().endpoint()));
+    }
 
     @Override
     public String file() {

@@ -18,7 +18,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes in a JVM that has only the modules of a custom runtime image. */
 class SmallRuntimeTest {
-    /** What the last release documented. A plain node must go on running with these. */
     private static final String WITHOUT_CURVES = "java.logging,java.management,java.naming,jdk.unsupported";
 
     @TempDir
@@ -26,9 +25,10 @@ class SmallRuntimeTest {
 
     @Test
     void theDocumentedModulesAreEnoughForAClusterKeyAndALink() throws Exception {
-        List<String> lines = run(documented("Every node") + "," + documented("A cluster key"), "key", "link");
+        List<String> lines =
+                run(documented("Every node") + "," + documented("Encrypted traffic"), "plain", "key", "link");
 
-        assertEquals(List.of("key: works", "link: works"), lines);
+        assertEquals(List.of("plain: works", "key: works", "link: works"), lines);
     }
 
     /** Later releases of the JDK have the curves in java.base. */
@@ -37,10 +37,10 @@ class SmallRuntimeTest {
     void aNodeThatNeedsAMissingAlgorithmDoesNotStartAndNamesTheModule() throws Exception {
         List<String> lines = run(WITHOUT_CURVES, "key", "gateway", "caller", "plain");
 
-        for (String line : lines.subList(0, 3)) {
+        assertEquals(4, lines.size(), lines::toString);
+        for (String line : lines) {
             assertTrue(line.contains("Add the module jdk.crypto.ec"), line);
         }
-        assertEquals("plain: works", lines.get(3));
     }
 
     @Test

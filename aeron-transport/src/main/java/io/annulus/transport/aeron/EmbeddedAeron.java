@@ -14,6 +14,8 @@ import io.aeron.logbuffer.FrameDescriptor;
 import io.annulus.api.cluster.Endpoint;
 import io.annulus.api.runtime.Sender;
 import io.annulus.api.runtime.TimeSource;
+import io.annulus.spi.file.PrivateFiles;
+import io.annulus.spi.file.ProcessUser;
 import io.annulus.spi.health.ClassLoaders;
 import io.annulus.transport.NodeIdentity;
 import io.annulus.transport.TrafficClass;
@@ -24,14 +26,10 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermission;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
@@ -223,7 +221,7 @@ final class EmbeddedAeron implements AutoCloseable {
         Path parent = directory.getParent();
         Files.createDirectories(parent);
         FileSpace.require(parent, Files.getFileStore(parent).getUsableSpace(), lengths.termBytes(), expectedPeers);
-        makeOwn(directory);
+        PrivateFiles.createDirectory(directory);
     }
 
     /** The size of the socket's receive buffer, as the operating system granted it. */
@@ -300,33 +298,18 @@ final class EmbeddedAeron implements AutoCloseable {
     void keepFolders() {
         try {
             if (!Files.isDirectory(directory)) {
-                makeOwn(directory);
+                PrivateFiles.createDirectory(directory);
             }
             for (String folder : FOLDERS) {
                 Path path = directory.resolve("driver").resolve(folder);
-                if (!Files.isDirectory(path) && isOwn(directory)) {
+                // Somebody else may have made a directory of our name meanwhile.
+                if (!Files.isDirectory(path) && ProcessUser.owns(directory)) {
                     Files.createDirectories(path);
                 }
             }
         } catch (IOException e) {
             // The stream that is opened next says what is wrong.
             return;
-        }
-    }
-
-    /** Somebody else may have made one of its name meanwhile. */
-    private static boolean isOwn(Path folder) throws IOException {
-        return Files.getOwner(folder).getName().equals(System.getProperty("user.name"));
-    }
-
-    /** Nobody else may read what is in it. */
-    private static void makeOwn(Path folder) throws IOException {
-        if (Files.getFileStore(folder.getParent()).supportsFileAttributeView("posix")) {
-            FileAttribute<Set<PosixFilePermission>> ownerOnly =
-                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
-            Files.createDirectory(folder, ownerOnly);
-        } else {
-            Files.createDirectory(folder);
         }
     }
 

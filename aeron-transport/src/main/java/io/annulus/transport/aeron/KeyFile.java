@@ -1,24 +1,24 @@
 package io.annulus.transport.aeron;
 
+import io.annulus.spi.file.PrivateFiles;
+import io.annulus.spi.file.ProcessUser;
 import io.annulus.transport.seal.ClusterKey;
 import io.annulus.transport.seal.Keyring;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermission;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 
 /**
  * The file of a cluster's keys, the same on all its nodes: a line for each key, the one in use first; a line that begins with # says something to people. Any
@@ -32,9 +32,20 @@ public final class KeyFile {
             PosixFilePermission.GROUP_WRITE, PosixFilePermission.OTHERS_READ, PosixFilePermission.OTHERS_WRITE);
 
     private final Path path;
+    private final boolean isOfUser;
 
     public KeyFile(Path path) {
+        this(path, false);
+    }
+
+    private KeyFile(Path path, boolean isOfUser) {
         this.path = Objects.requireNonNull(path, "path").toAbsolutePath().normalize();
+        this.isOfUser = isOfUser;
+    }
+
+    /** The file of a {@link UserKey}. Reading creates it if necessary, so running nodes agree on a new key after it was deleted. */
+    static KeyFile ofUser(Path path) {
+        return new KeyFile(path, true);
     }
 
     /** Where it is. */
@@ -48,6 +59,10 @@ public final class KeyFile {
      * @throws IOException when the file cannot be read, or holds no key, or more than two
      */
     public List<ClusterKey> read() throws IOException {
+        if (isOfUser) {
+            createIfAbsent();
+            requirePrivate();
+        }
         List<String> lines;
         try {
             lines = Files.readAllLines(path);
@@ -73,15 +88,9 @@ public final class KeyFile {
                 || keys.stream().distinct().count() < keys.size()) {
             throw new IOException(path + " contains " + keys.size()
                     + " cluster keys; expected one key, or two different keys during key rotation; copy the file"
-                    + " from a node that has a valid one, or delete it to run the cluster without a key");
+                    + " from a node that has a valid one, or delete it to run on loopback with a new key of this user");
         }
         return keys;
-    }
-
-    /** The keys that messages are sealed with; empty when there is no file. */
-    public Optional<Keyring> keyring() throws IOException {
-        List<ClusterKey> keys = read();
-        return keys.isEmpty() ? Optional.empty() : Optional.of(new Keyring(keys));
     }
 
     /** Whether anybody but its owner can change it, or anybody outside its group can read it. Kubernetes mounts secrets group-readable. */
@@ -103,9 +112,7 @@ public final class KeyFile {
                     path + " already contains two keys; once all nodes have the new key, remove the old one first"
                             + " (kv:cluster-key --forget-old)");
         }
-        byte[] secret = new byte[ClusterKey.BYTES];
-        new SecureRandom().nextBytes(secret);
-        keys.add(0, new ClusterKey(secret));
+        keys.add(0, newKey());
         write(keys);
         return keys;
     }
@@ -125,25 +132,56 @@ public final class KeyFile {
         return keys.subList(0, 1);
     }
 
+    private static ClusterKey newKey() {
+        byte[] secret = new byte[ClusterKey.BYTES];
+        new SecureRandom().nextBytes(secret);
+        return new ClusterKey(secret);
+    }
+
     /** All of it or nothing, also after a power cut. */
     private void write(List<ClusterKey> keys) throws IOException {
-        StringBuilder text = new StringBuilder(HEAD);
-        keys.forEach(key -> text.append(key.text()).append('\n'));
         Path temporary = path.resolveSibling(path.getFileName() + ".tmp");
         Files.deleteIfExists(temporary);
-        Files.createFile(temporary, ownerOnly());
-        Files.writeString(temporary, text);
-        try (FileChannel channel = FileChannel.open(temporary, StandardOpenOption.WRITE)) {
-            channel.force(true);
-        }
+        writeNew(temporary, keys);
         Files.move(temporary, path, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     }
 
-    private FileAttribute<?>[] ownerOnly() throws IOException {
-        return Files.getFileStore(path.getParent()).supportsFileAttributeView("posix")
-                ? new FileAttribute<?>[] {
-                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))
+    private static void writeNew(Path file, List<ClusterKey> keys) throws IOException {
+        StringBuilder text = new StringBuilder(HEAD);
+        keys.forEach(key -> text.append(key.text()).append('\n'));
+        PrivateFiles.write(
+                file,
+                text.toString().getBytes(StandardCharsets.UTF_8),
+                StandardOpenOption.CREATE_NEW,
+                StandardOpenOption.WRITE,
+                StandardOpenOption.SYNC);
+    }
+
+    /** Nodes that start together get the same key, because a link never replaces a file. */
+    private void createIfAbsent() throws IOException {
+        if (!Files.exists(path)) {
+            Path temporary = path.resolveSibling(path.getFileName() + "." + UUID.randomUUID());
+            try {
+                writeNew(temporary, List.of(newKey()));
+                Files.createLink(path, temporary);
+            } catch (IOException e) {
+                if (!Files.exists(path)) {
+                    throw new IOException(
+                            "the node has no cluster key, and cannot create its user's key " + path + " (" + e
+                                    + "); fix that, or set key.file in annulus.transport",
+                            e);
                 }
-                : new FileAttribute<?>[0];
+            } finally {
+                Files.deleteIfExists(temporary);
+            }
+        }
+    }
+
+    /** Another user may have put a file of that name into a shared directory. */
+    private void requirePrivate() throws IOException {
+        if (!Files.isRegularFile(path) || !ProcessUser.owns(path) || PrivateFiles.isOpenToAll(path)) {
+            throw new IOException(path + " must be a file of this node's user that other users cannot read; delete it,"
+                    + " or set key.file in annulus.transport");
+        }
     }
 }

@@ -71,7 +71,7 @@ final class LocalAddress {
         return failure;
     }
 
-    private static InetAddress resolve(Endpoint endpoint) throws IOException {
+    static InetAddress resolve(Endpoint endpoint) throws IOException {
         try {
             return InetAddress.getByName(endpoint.host());
         } catch (UnknownHostException e) {

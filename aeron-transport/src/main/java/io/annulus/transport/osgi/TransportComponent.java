@@ -22,8 +22,9 @@ import io.annulus.transport.NodeIdentity;
 import io.annulus.transport.TransportConfig;
 import io.annulus.transport.aeron.AeronMessenger;
 import io.annulus.transport.aeron.KeyFile;
-import io.annulus.transport.aeron.KeyWatch;
 import io.annulus.transport.aeron.MemoryMessenger;
+import io.annulus.transport.aeron.NodeKey;
+import io.annulus.transport.aeron.UserKey;
 import io.annulus.transport.seal.Keyring;
 import java.io.IOException;
 import java.util.Map;
@@ -84,8 +85,8 @@ public final class TransportComponent extends NodePart {
             return;
         }
         KeyFile file = KeyComponent.fileOf(values);
-        Optional<Keyring> keyring = keyring(file);
-        AeronMessenger messenger = start(values, keyring);
+        Optional<NodeKey> key = key(file, values);
+        AeronMessenger messenger = start(values, key.map(NodeKey::keyring));
         resources.onClose(() -> {
             messenger.close();
             LOG.info("Node no longer receives on {}", messenger.local());
@@ -102,23 +103,24 @@ public final class TransportComponent extends NodePart {
                         TransportKeys.KEY_FILE.key(),
                         file.path().toString()));
         resources.offer(SettingsNotices.class, KarafValues.kept(values, history.notices()));
-        keyring.ifPresent(
-                keys -> resources.add(new KeyWatch(file, keys, runtime)).start());
+        key.ifPresent(used -> resources.onClose(used.watch(runtime)::close));
         resources.add(new TransportManagement(messenger, runtime.loop())).open();
         resources.offer(Network.class, messenger);
         resources.offer(Messenger.class, messenger);
     }
 
-    private static Optional<Keyring> keyring(KeyFile file) throws IOException {
+    private Optional<NodeKey> key(KeyFile file, Values values) throws IOException {
         try {
-            Optional<Keyring> keyring = file.keyring();
-            if (keyring.isPresent() && file.isOpenToOthers()) {
+            if (file.read().isEmpty()) {
+                return UserKey.of(TransportConfig.of(values), TransportConfig.bindAddress(values, node.endpoint()));
+            }
+            if (file.isOpenToOthers()) {
                 LOG.warn(
                         "All users can read {}, or users other than its owner can change it. Run: chmod 600 {}",
                         file.path(),
                         file.path());
             }
-            return keyring;
+            return Optional.of(NodeKey.in(file));
         } catch (IOException e) {
             LOG.error("The node cannot receive messages: {}", e.getMessage());
             throw e;

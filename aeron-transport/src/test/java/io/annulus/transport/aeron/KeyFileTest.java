@@ -11,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,7 +29,7 @@ class KeyFileTest {
 
     @Test
     void aNewKeyComesBeforeTheOldUntilThatIsForgotten() throws IOException {
-        assertEquals(Optional.empty(), file.keyring());
+        assertEquals(List.of(), file.read());
         List<ClusterKey> first = file.renew();
         assertEquals(1, first.size());
         assertEquals(first, file.read());

@@ -15,7 +15,7 @@ public interface ClusterKeys {
     String file();
 
     /**
-     * The ids of the keys, the one in use first. They reveal nothing about the keys. If there are none, traffic is unencrypted.
+     * The ids of the keys, the one in use first. They reveal nothing about the keys. If there are none, the node has no cluster key.
      *
      * @throws IOException if the file is unusable; the message says how to fix that
      */

@@ -1,10 +1,12 @@
 package io.annulus.api.transfer;
 
+import io.annulus.spi.file.PrivateFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -57,7 +59,10 @@ final class Checkpoint {
 
     void save(Object... values) throws IOException {
         List<String> lines = Stream.of(values).map(String::valueOf).toList();
-        Files.write(next(), List.of(purpose, String.join("\n", lines), hashOf(lines)));
+        String text = String.join("\n", purpose, String.join("\n", lines), hashOf(lines), "");
+        Files.deleteIfExists(next());
+        PrivateFiles.write(
+                next(), text.getBytes(StandardCharsets.UTF_8), StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
         Files.move(next(), file, StandardCopyOption.ATOMIC_MOVE);
     }
 

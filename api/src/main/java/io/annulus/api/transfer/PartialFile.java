@@ -1,6 +1,7 @@
 package io.annulus.api.transfer;
 
 import io.annulus.api.bulk.Records;
+import io.annulus.spi.file.PrivateFiles;
 import io.annulus.spi.storage.OnDisk;
 import java.io.BufferedOutputStream;
 import java.io.Closeable;
@@ -39,7 +40,7 @@ final class PartialFile implements Closeable {
         path = Checkpoint.beside(target, SUFFIX);
         Optional<OnDisk> shared =
                 ReserveGuard.sharedDisk(source, path.toAbsolutePath().getParent());
-        channel = FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
+        channel = PrivateFiles.open(path, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
         OutputStream plain = Channels.newOutputStream(channel);
         OutputStream guarded = shared.isPresent() ? new ReserveGuard(plain, shared.get()) : plain;
         out = new CheckedOutputStream(new BufferedOutputStream(guarded, BUFFER_BYTES), crc);
@@ -56,6 +57,8 @@ final class PartialFile implements Closeable {
         }
         // The lock's last holder may have finished this very file.
         requireNoTarget();
+        // An interrupted export may have left it.
+        PrivateFiles.close(path);
         fileKey = fileKey();
     }
 

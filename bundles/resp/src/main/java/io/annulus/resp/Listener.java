@@ -10,6 +10,7 @@ import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -42,6 +43,10 @@ final class Listener {
     private final BooleanSupplier isDraining;
     private final Selector selector;
     private final ServerSocketChannel socket;
+
+    /** Present if clients have no passwords. */
+    private final Optional<LocalClients> localClients;
+
     private final ByteBuffer scratch = ByteBuffer.allocateDirect(64 << 10);
 
     /** Has at most one task for each running command. */
@@ -69,6 +74,8 @@ final class Listener {
         socket = ServerSocketChannel.open();
         try {
             socket.bind(server.config().address(), BACKLOG).configureBlocking(false);
+            localClients =
+                    server.config().users().isPresent() ? Optional.empty() : Optional.of(new LocalClients(port()));
             selector = Selector.open();
         } catch (IOException e) {
             socket.close();
@@ -145,23 +152,48 @@ final class Listener {
 
     /** If it cannot accept, clients wait in the backlog until the next sweep. */
     private void accept(SelectionKey key) {
+        List<SocketChannel> unchecked = new ArrayList<>();
         try {
             for (int i = 0; i < ACCEPTS_PER_TURN; i++) {
                 if (!makeRoomForLogin()) {
                     key.interestOps(0);
-                    return;
+                    break;
                 }
                 SocketChannel channel = socket.accept();
                 if (channel == null) {
-                    return;
+                    break;
+                } else if (localClients.isPresent()) {
+                    unchecked.add(channel);
+                } else {
+                    admit(channel, true);
                 }
-                admit(channel);
             }
         } catch (IOException e) {
-            key.interestOps(0);
-            overloaded("The Redis port could not accept a connection: " + e.getMessage()
-                    + ". Check the limit of open files.");
+            cannotAccept(key, e);
         }
+        localClients.ifPresent(clients -> admitOwnUser(key, clients, unchecked));
+    }
+
+    private void admitOwnUser(SelectionKey key, LocalClients clients, List<SocketChannel> channels) {
+        Set<SocketChannel> trusted = Set.of();
+        try {
+            trusted = clients.trustedAmong(channels);
+        } catch (IOException e) {
+            cannotAccept(key, e);
+        }
+        for (SocketChannel channel : channels) {
+            try {
+                admit(channel, trusted.contains(channel));
+            } catch (IOException e) {
+                cannotAccept(key, e);
+            }
+        }
+    }
+
+    private void cannotAccept(SelectionKey key, IOException cause) {
+        key.interestOps(0);
+        overloaded("The Redis port could not accept a connection: " + cause.getMessage()
+                + ". Check the limit of open files.");
     }
 
     private boolean makeRoomForLogin() {
@@ -174,10 +206,14 @@ final class Listener {
         return anonymous.size() < MOST_ANONYMOUS;
     }
 
-    private void admit(SocketChannel channel) throws IOException {
+    private void admit(SocketChannel channel, boolean mayConnect) throws IOException {
         try {
             channel.configureBlocking(false);
-            if (isEnding()) {
+            if (!mayConnect) {
+                refuse(
+                        channel,
+                        "DENIED Only the node's user may connect without a password. Set users.file in annulus.resp.");
+            } else if (isEnding()) {
                 refuse(channel, "NOTAPPLIED This node is draining. Connect to another node.");
             } else if (server.sentinel().turnsClientsAway()) {
                 refuse(channel, "NOTAPPLIED This node cannot reach the keys of database 0. Connect to another node.");

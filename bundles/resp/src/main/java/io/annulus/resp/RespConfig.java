@@ -62,6 +62,11 @@ record RespConfig(
                     RespKeys.HOST,
                     "is not a loopback address. Set users.file, and either tls.keystore or allow.unencrypted.passwords.");
         }
+        if (users.isEmpty() && !LocalClients.areKnown()) {
+            throw values.invalid(
+                    RespKeys.USERS_FILE,
+                    "is required, because this system does not report which user a client runs as.");
+        }
         long bytes = values.get(RespKeys.MAX_BUFFER_BYTES)
                 .orElse(Math.max(16 << 20, Runtime.getRuntime().maxMemory() / 8));
         // The storage engine must not run out of file descriptors.

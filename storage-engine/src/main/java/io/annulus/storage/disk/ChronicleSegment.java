@@ -1,10 +1,12 @@
 package io.annulus.storage.disk;
 
+import io.annulus.spi.file.PrivateFiles;
 import io.annulus.storage.file.Directory;
 import io.annulus.storage.log.LogSegment;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -131,6 +133,7 @@ final class ChronicleSegment implements LogSegment {
             beginExcerpt();
             this.unnamed = Optional.of(FileChannel.open(directory, StandardOpenOption.READ));
             this.file = onlyFile();
+            closeToOthers();
             this.channel = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE);
             this.size = channel.size();
         } catch (IOException | RuntimeException e) {
@@ -138,6 +141,15 @@ final class ChronicleSegment implements LogSegment {
             throw e;
         }
         this.compressor = new LogCompressor(LZ4Factory.fastestInstance());
+    }
+
+    /** Chronicle creates its files with the umask. */
+    private void closeToOthers() throws IOException {
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "*.{cq4,cq4t}")) {
+            for (Path each : files) {
+                PrivateFiles.close(each);
+            }
+        }
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.annulus.storage.disk;
 
+import io.annulus.spi.file.PrivateFiles;
 import io.annulus.storage.DirectoryHold;
 import io.annulus.storage.StorageOpenException;
 import io.annulus.storage.identity.FileTimes;
@@ -92,7 +93,7 @@ final class DirectoryLock implements DirectoryHold, AutoCloseable {
     }
 
     private static DirectoryLock taken(Path file) throws IOException {
-        FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        FileChannel channel = PrivateFiles.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         try {
             if (locked(channel)) {
                 return new DirectoryLock(file, channel);

@@ -112,6 +112,7 @@ public final class DiskStorage implements StorageEngine, StrayFiles, AutoCloseab
         StrayFileReport strays = new StrayFileReport(files);
         strays.refuseMisplacedCopy();
         Directory root = strays.root();
+        DirectoryAccess.close(root);
         ChronicleSegments segments = new ChronicleSegments(syncer);
         CommitLog log = new SegmentFolders(root, segments);
         LatePacking packing = new LatePacking();

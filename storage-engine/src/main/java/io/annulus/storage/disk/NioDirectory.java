@@ -1,5 +1,6 @@
 package io.annulus.storage.disk;
 
+import io.annulus.spi.file.PrivateFiles;
 import io.annulus.storage.file.Directory;
 import io.annulus.storage.file.HeldDirectory;
 import io.annulus.storage.file.InputFile;
@@ -88,7 +89,7 @@ final class NioDirectory implements Directory {
 
     private void createDirectory() throws IOException {
         try {
-            Files.createDirectory(path);
+            PrivateFiles.createDirectory(path);
         } catch (IOException e) {
             throw Scarcity.of(e);
         }
@@ -98,7 +99,7 @@ final class NioDirectory implements Directory {
     public OutputFile create(String name) throws IOException {
         Path file = path.resolve(name);
         try {
-            FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
+            FileChannel channel = PrivateFiles.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
             return new NioOutput(file, channel, syncer);
         } catch (IOException e) {
             throw Scarcity.of(e);
@@ -182,7 +183,7 @@ final class NioDirectory implements Directory {
         for (Path at = directory; !Files.isDirectory(at); at = at.getParent()) {
             missing.add(at);
         }
-        Files.createDirectories(directory);
+        PrivateFiles.createDirectories(directory);
         for (Path made : missing) {
             syncDirectory(made.getParent(), syncer);
         }

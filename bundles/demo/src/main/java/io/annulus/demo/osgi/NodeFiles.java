@@ -1,6 +1,7 @@
 package io.annulus.demo.osgi;
 
 import io.annulus.demo.DemoException;
+import io.annulus.spi.file.PrivateFiles;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.file.Files;
@@ -56,10 +57,7 @@ final class NodeFiles {
                 StandardOpenOption.APPEND);
         byte[] password = new byte[PASSWORD_BYTES];
         new SecureRandom().nextBytes(password);
-        Path users = etc.resolve(USERS);
-        if (!users.toFile().setReadable(false, false) || !users.toFile().setReadable(true, true)) {
-            throw new IOException("Cannot restrict the read permissions of " + users);
-        }
+        PrivateFiles.close(etc.resolve(USERS));
         write(
                 USERS,
                 USER + " = " + Base64.getUrlEncoder().encodeToString(password) + ",_g_:admingroup",

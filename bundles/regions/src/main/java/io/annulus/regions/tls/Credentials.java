@@ -1,14 +1,16 @@
 package io.annulus.regions.tls;
 
+import io.annulus.spi.file.PrivateFiles;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.channels.Channels;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
+import java.nio.file.StandardOpenOption;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.KeyStore;
@@ -129,7 +131,7 @@ final class Credentials {
                         "the credentials exist already; nothing was changed; to replace them, create new ones in another directory");
             }
         }
-        Files.createDirectories(directory);
+        PrivateFiles.createDirectories(directory);
         try {
             KeyStore first = generate(one);
             KeyStore second = generate(other);
@@ -208,8 +210,8 @@ final class Credentials {
     }
 
     private static void store(KeyStore store, Path file) throws IOException, GeneralSecurityException {
-        Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-        try (OutputStream out = Files.newOutputStream(file)) {
+        try (OutputStream out = Channels.newOutputStream(
+                PrivateFiles.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE))) {
             store.store(out, PASSWORD.toCharArray());
         }
     }

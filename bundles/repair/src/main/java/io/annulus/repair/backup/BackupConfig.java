@@ -11,7 +11,13 @@ import java.util.stream.Stream;
 
 /** The values of {@code annulus.backup}; see {@link BackupKeys}. */
 public record BackupConfig(
-        Optional<Path> directory, Schedule schedule, int keep, Set<String> excluded, int slices, int parallelSlices) {
+        Optional<Path> directory,
+        Schedule schedule,
+        int keep,
+        Set<String> excluded,
+        int slices,
+        int parallelSlices,
+        Optional<String> group) {
 
     /** Backups are due at {@code atMillis} after 1970, and every period from then on. */
     public record Schedule(long everyMillis, long atMillis, long maxAgeMillis) {
@@ -37,6 +43,7 @@ public record BackupConfig(
                         .flatMap(names -> Stream.of(names.split("[, ]+")))
                         .collect(Collectors.toUnmodifiableSet()),
                 values.get(BackupKeys.SLICES),
-                values.get(BackupKeys.PARALLEL_SLICES));
+                values.get(BackupKeys.PARALLEL_SLICES),
+                values.get(BackupKeys.GROUP));
     }
 }

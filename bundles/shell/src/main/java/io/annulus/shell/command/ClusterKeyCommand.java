@@ -61,7 +61,7 @@ public final class ClusterKeyCommand extends NodeAction {
         if (names.isEmpty()) {
             out.println(
                     keys.file()
-                            + " does not exist, so traffic between nodes is unencrypted. Run kv:cluster-key --new to create a key.");
+                            + " does not exist. Nodes on other machines or of other users need a cluster key. Run kv:cluster-key --new to create one.");
             return;
         }
         out.println("Key " + names.get(0) + " in " + keys.file()

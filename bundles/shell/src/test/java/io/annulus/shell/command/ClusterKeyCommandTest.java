@@ -11,8 +11,8 @@ class ClusterKeyCommandTest extends CommandFixture {
     @Test
     void leadsFromNoKeyToAnotherOne() throws Exception {
         assertEquals(
-                "etc/annulus.key does not exist, so traffic between nodes is"
-                        + " unencrypted. Run kv:cluster-key --new to create a key.\n",
+                "etc/annulus.key does not exist. Nodes on other machines or of other users"
+                        + " need a cluster key. Run kv:cluster-key --new to create one.\n",
                 run(false, false));
         assertEquals("""
                 Created key k1 in etc/annulus.key

@@ -98,7 +98,13 @@ final class BackupNodes implements Seams, AutoCloseable {
     /** One slice runs at a time, because a coroutine has one thread. */
     static BackupConfig config(Optional<Path> directory, long everyMillis, int keep) {
         return new BackupConfig(
-                directory, new BackupConfig.Schedule(everyMillis, 0, 3 * everyMillis), keep, Set.of(), 2, 1);
+                directory,
+                new BackupConfig.Schedule(everyMillis, 0, 3 * everyMillis),
+                keep,
+                Set.of(),
+                2,
+                1,
+                Optional.empty());
     }
 
     /** Starts the service in each incarnation of a node. */

@@ -51,7 +51,13 @@ final class BackupRing implements AutoCloseable {
     /** One backup an hour, of which one is kept. */
     static BackupConfig hourly(Path directory, int slices) {
         return new BackupConfig(
-                Optional.of(directory), new BackupConfig.Schedule(3_600_000, 0, 7_200_000), 1, Set.of(), slices, 1);
+                Optional.of(directory),
+                new BackupConfig.Schedule(3_600_000, 0, 7_200_000),
+                1,
+                Set.of(),
+                slices,
+                1,
+                Optional.empty());
     }
 
     static BackupConfig withoutPath() {

@@ -186,7 +186,7 @@ class BackupScenariosTest {
         BackupConfig usual = hourly(directory, 1);
         cluster = backups.start(
                 SimulatedRing.of(1),
-                node -> new BackupConfig(usual.directory(), usual.schedule(), 1, Set.of("cache"), 1, 1));
+                node -> new BackupConfig(usual.directory(), usual.schedule(), 1, Set.of("cache"), 1, 1, usual.group()));
         assertHas(backups.problem(1), "does not exist: [cache]");
 
         cluster.await(cluster.annulus(1).createKeyspace("cache", Map.of()));

@@ -63,7 +63,8 @@ class LargeRingBackupsTest {
         long every = PERIOD.toMillis();
         BackupConfig.Schedule schedule =
                 new BackupConfig.Schedule(every, (ring.node(1).time().wallMillis() - 1_000) % every, 3 * every);
-        backups.serve(ring, node -> new BackupConfig(Optional.of(directory), schedule, 1, Set.of(), 2, 1));
+        backups.serve(
+                ring, node -> new BackupConfig(Optional.of(directory), schedule, 1, Set.of(), 2, 1, Optional.empty()));
 
         Backup one = awaitBackup(1, first);
         Backup two = awaitBackup(2, first);

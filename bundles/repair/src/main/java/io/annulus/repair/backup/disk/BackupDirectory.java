@@ -3,6 +3,7 @@ package io.annulus.repair.backup.disk;
 import io.annulus.api.backup.Backup;
 import io.annulus.api.backup.BackupFolder;
 import io.annulus.repair.backup.Claim;
+import io.annulus.spi.file.PrivateFiles;
 import io.annulus.spi.text.EscapedLog;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -148,7 +149,7 @@ record BackupDirectory(Path path) {
      * mount.
      */
     Path begin(Claim claim) throws IOException {
-        Path trial = Files.createDirectory(path.resolve(claim.name() + DELETED));
+        Path trial = PrivateFiles.createDirectory(path.resolve(claim.name() + DELETED));
         try {
             sync(trial);
             return Files.move(trial, partialOf(claim), StandardCopyOption.ATOMIC_MOVE);
@@ -198,6 +199,7 @@ record BackupDirectory(Path path) {
             }
         }
         manifest.write(partial);
+        BackupAccess.passOn(partial);
         sync(partial);
         Path folder = Files.move(partial, path.resolve(manifest.claim().name()), StandardCopyOption.ATOMIC_MOVE);
         sync(path);
@@ -262,11 +264,20 @@ record BackupDirectory(Path path) {
         }
     }
 
+    /** The folders of all series, finished or not. */
+    List<Path> folders() throws IOException {
+        return folderNames().map(name -> path.resolve(name.group())).toList();
+    }
+
     private Stream<Matcher> foldersOf(String series) throws IOException {
+        return folderNames().filter(name -> name.group("series").equals(series));
+    }
+
+    private Stream<Matcher> folderNames() throws IOException {
         return entries(path).stream()
                 .filter(entry -> Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS))
                 .map(entry -> FOLDER.matcher(entry.getFileName().toString()))
-                .filter(name -> name.matches() && name.group("series").equals(series));
+                .filter(Matcher::matches);
     }
 
     private void delete(Path renamed) throws IOException {
@@ -304,7 +315,7 @@ record BackupDirectory(Path path) {
         return Long.parseLong(name.group("number"));
     }
 
-    private static boolean isOwnFile(Path file) {
+    static boolean isOwnFile(Path file) {
         return OWN_FILE.matcher(file.getFileName().toString()).matches();
     }
 

@@ -96,6 +96,9 @@ final class BackupRun {
         directory.prune(job.claim(), retention(), continued);
         latest = directory.latestOf(job.claim());
         folder = directory.begin(job.claim());
+        BackupAccess access = BackupAccess.of(config);
+        access.apply(folder);
+        access.update(Optional.of(job.claim().series()));
         journal = new Journal(folder, continued);
         exportAll();
         if (exports.values().stream().anyMatch(KeyspaceExport::mayBecomeComplete)) {

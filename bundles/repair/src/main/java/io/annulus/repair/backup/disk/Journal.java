@@ -1,5 +1,6 @@
 package io.annulus.repair.backup.disk;
 
+import io.annulus.spi.file.PrivateFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -57,10 +58,9 @@ final class Journal {
     }
 
     private void append(String line) throws IOException {
-        Files.writeString(
+        PrivateFiles.write(
                 file,
-                sealed(line) + "\n",
-                StandardCharsets.US_ASCII,
+                (sealed(line) + "\n").getBytes(StandardCharsets.US_ASCII),
                 StandardOpenOption.CREATE,
                 StandardOpenOption.APPEND);
     }

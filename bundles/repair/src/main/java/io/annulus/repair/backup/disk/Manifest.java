@@ -6,6 +6,7 @@ import io.annulus.api.backup.Backup;
 import io.annulus.api.backup.BackupFolder;
 import io.annulus.api.backup.BackupGap;
 import io.annulus.repair.backup.Claim;
+import io.annulus.spi.file.PrivateFiles;
 import java.io.IOException;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
@@ -137,7 +138,12 @@ record Manifest(Claim claim, OptionalLong previous, List<Part> parts) {
             throw new IOException(
                     "The manifest has " + bytes.length + " bytes, but the limit is " + MOST_BYTES + ". Lower slices.");
         }
-        Files.write(folder.resolve(FILE), bytes, StandardOpenOption.CREATE_NEW, StandardOpenOption.SYNC);
+        PrivateFiles.write(
+                folder.resolve(FILE),
+                bytes,
+                StandardOpenOption.CREATE_NEW,
+                StandardOpenOption.WRITE,
+                StandardOpenOption.SYNC);
     }
 
     /** @param keyspaces none for all */

@@ -9,6 +9,7 @@ import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.runtime.Messenger;
 import io.annulus.api.transfer.Progress;
+import io.annulus.repair.backup.BackupConfig;
 import io.annulus.repair.backup.BackupEnvironment;
 import io.annulus.repair.backup.BackupHealth;
 import io.annulus.repair.backup.BackupJob;
@@ -55,6 +56,11 @@ public final class NodeBackups implements Backups {
     public void start() {
         scheduler.start();
         lastGood.start();
+        BackupConfig config = node.parts().config();
+        if (config.directory().isPresent()) {
+            Optional<String> series = Claim.lastGood(node.agreed()).map(Claim::series);
+            node.tasks().start(() -> BackupAccess.of(config).update(series));
+        }
         reporting = node.parts().runtime().problems().add(() -> Stream.concat(
                         scheduler.health().problems().stream(), lastGood.problems().stream())
                 .toList());

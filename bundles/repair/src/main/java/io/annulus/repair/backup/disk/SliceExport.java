@@ -11,6 +11,7 @@ import io.annulus.api.transfer.Progress;
 import io.annulus.spi.backup.BackupSource;
 import io.annulus.spi.backup.ExportEnd;
 import io.annulus.spi.backup.ReceivedDeletes;
+import io.annulus.spi.file.PrivateFiles;
 import io.annulus.spi.text.EscapedLog;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -145,7 +146,7 @@ final class SliceExport {
 
     private void write(Path file, DataDisk disk) throws IOException, InterruptedException {
         FileFormat format = node.around().format();
-        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
+        try (FileChannel channel = PrivateFiles.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
             CheckedOutputStream out = new CheckedOutputStream(
                     new BufferedOutputStream(Channels.newOutputStream(channel), BUFFER_BYTES), new CRC32());
             format.begin(

@@ -26,6 +26,12 @@ public final class BackupKeys {
             "",
             "Absolute path of an existing directory for the backups, shared or local. If empty, this node takes none.");
 
+    public static final Setting<Optional<String>> GROUP = FILE.declare(
+            "group",
+            Types.optional(Types.matching("[\\w.@-]{1,128}", "the name or id of a group")),
+            "",
+            "Group of the operating system that may read the backups. The node's user must be a member. If empty, only that user can read them.");
+
     public static final Setting<Long> EVERY = FILE.declare(
             "every",
             Types.period(10, YEAR_SECONDS),

@@ -80,7 +80,7 @@ public final class RespKeys {
             "users.file",
             Types.optional(Types.PATH),
             "",
-            "File with a line for each user: name, role (read-only, read-write or read-write-flush), keyspaces, password. If empty, every local process may read, write and flush all databases.");
+            "File with a line for each user: name, role (read-only, read-write or read-write-flush), keyspaces, password. If empty, only processes of the node's user and of root may connect, and they may read, write and flush all databases.");
 
     public static final Setting<Optional<Path>> TLS_KEYSTORE = FILE.declare(
             "tls.keystore",

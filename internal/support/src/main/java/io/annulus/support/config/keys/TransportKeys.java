@@ -98,14 +98,14 @@ public final class TransportKeys {
             Types.optional(Types.PATH),
             "",
             "File with the cluster key, which kv:cluster-key creates. All nodes need the same key. If "
-                    + "empty, annulus.key in Karaf's etc. Without that file, messages are unencrypted and only "
-                    + "loopback addresses can be bound.");
+                    + "empty, annulus.key in Karaf's etc. Without that file, the node binds only to loopback "
+                    + "addresses, and uses a key that the nodes of its user share.");
 
     public static final Setting<Boolean> INSECURE_BIND_ANYWHERE = FILE.declare(
             "insecure.bind.anywhere",
             Types.BOOLEAN,
             "false",
-            "Allows binding an address other than loopback without a cluster key. Anyone who reaches the "
+            "Lets a node without a cluster key run unencrypted, on any address. Anyone who reaches the "
                     + "port can then read and forge messages.");
 
     public static final Setting<Optional<String>> BIND_ADDRESS = FILE.declare(
