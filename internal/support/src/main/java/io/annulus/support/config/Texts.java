@@ -14,7 +14,8 @@ import java.util.regex.Pattern;
 /** Undoes what editors, people and Karaf's file reader add to keys and values. */
 public final class Texts {
 
-    private static final Pattern COMMENT = Pattern.compile("(^#|^//\\h|\\h#|\\h//).*", Pattern.DOTALL);
+    private static final Pattern COMMENT_SIGN = Pattern.compile("^#|^//\\h|\\h#|\\h//");
+    private static final Pattern COMMENT = Pattern.compile("(" + COMMENT_SIGN + ").*", Pattern.DOTALL);
 
     /** The optional letter is the type mark of Karaf's typed files, as in {@code I"3"}. */
     private static final Pattern QUOTED = Pattern.compile(
@@ -51,6 +52,11 @@ public final class Texts {
 
     static boolean hasComment(String text) {
         return COMMENT.matcher(text).find();
+    }
+
+    /** How many signs in a value could start a comment. */
+    static long commentSigns(String value) {
+        return COMMENT_SIGN.matcher(value).results().count();
     }
 
     /** Karaf reads files as ISO-8859-1. Text that is valid UTF-8 when turned back into bytes was saved as UTF-8. */

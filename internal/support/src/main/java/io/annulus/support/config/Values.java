@@ -2,6 +2,7 @@ package io.annulus.support.config;
 
 import io.annulus.support.config.Doubts.Doubt;
 import io.annulus.support.config.Environment.Variable;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -135,9 +136,26 @@ public final class Values {
     /** @throws IllegalArgumentException naming file, key, value and what is allowed */
     public <T> T get(Setting<T> setting) {
         Given value = given.get(keyOf(setting));
-        return value == null
-                ? setting.defaultValue()
-                : setting.parse(place(value), Texts.decode(value.written()), value.bare());
+        if (value == null) {
+            return setting.defaultValue();
+        }
+        T parsed = setting.parse(place(value), Texts.decode(value.written()), value.bare());
+        if (parsed instanceof Optional<?> any && any.orElse(null) instanceof Path && isCutShort(value)) {
+            throw invalid(
+                    setting,
+                    "is refused, because the path would end at '" + value.bare() + "', with the rest as a comment."
+                            + " Put double quotes around the value.");
+        }
+        return parsed;
+    }
+
+    /** Whether a comment sign that is not written in the file, but comes from a variable, has removed a part of the value. */
+    private boolean isCutShort(Given value) {
+        ConfigFile.Entry line =
+                value.variable().isPresent() ? null : file.entries().get(value.key());
+        return (value.origin() == Origin.KARAF || value.origin() == Origin.FILE)
+                && !Texts.isQuoted(Texts.decode(value.written()))
+                && Texts.commentSigns(value.written()) > Texts.commentSigns(line == null ? "" : line.written());
     }
 
     /** The value without quotes and comment, whether valid or not. */

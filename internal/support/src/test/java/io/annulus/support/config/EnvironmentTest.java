@@ -58,6 +58,26 @@ class EnvironmentTest {
     }
 
     @Test
+    void aPathFromAVariableIsNotCutAtANumberSign() {
+        variables.put("base", "/C #1");
+        for (String line : List.of("data.directory = ${base}/data", "data.directory = ${base}/data # a comment")) {
+            String error = read(NodeKeys.FILE, line).errors().get(0);
+            assertTrue(error.contains("the path would end at '/C'"), error);
+        }
+        for (String line : List.of("data.directory = \"${base}/data\"", "data.directory = /data # a comment")) {
+            assertEquals(List.of(), read(NodeKeys.FILE, line).errors());
+        }
+
+        variables.put("env:ANNULUS_NODE_DATA_DIRECTORY", "/C #1/data");
+
+        assertEquals(
+                1,
+                read(NodeKeys.FILE, "data.directory = /data # a comment")
+                        .errors()
+                        .size());
+    }
+
+    @Test
     void anErrorNamesTheVariable() {
         variables.put("env:ANNULUS_NODE_PORT", "high");
 

@@ -30,7 +30,7 @@ final class ConfigurationPage {
             | Encoding | UTF-8, with or without a byte order mark, or ISO-8859-1. UTF-16 is refused. A file may have 256 KiB and 1,000 keys. |
             | Keys and choices | Letter case and the separators `.`, `_` and `-` do not matter. A key that is added to the shipped file overrides the default there; it must have the same letter case. |
             | Comments | A comment starts with `#` at the start of a line, or with `#` or `//` after a space. |
-            | Quotes | Quotes around a value are removed. Inside them, `#` is part of the value. |
+            | Quotes | Quotes around a value are removed. Inside them, `#` is part of the value. A path that gets ` #` from a variable is refused without them. |
             | Numbers | `1000`, `1_000` or `1,000`. `1.000` and `1,500 MB` are ambiguous and refused. |
             | Sizes and rates | Bytes, or a suffix: `512KiB`, `64MB`, `1.5G`, `16MB/s`. All suffixes count in powers of 1024. |
             | Durations | In the unit that the key names, or with a suffix: `250ms`, `30s`, `5m`, `2h`, `10d`. |
