@@ -34,6 +34,14 @@ class StartLogTest {
         assertTrue(log.matches("(?s).*read.threads = [0-9]+ and compaction.threads = 5.*"), log);
     }
 
+    @Test
+    void aPathForgesNoLineAndIsQuotedInTheAdvisedCommand() throws IOException {
+        String log = logOf(LoneNode.config(directory.resolve("C #1\nforged \u001b[31m")));
+
+        assertFalse(log.contains("\nforged") || log.contains("\u001b"), log);
+        assertTrue(log.contains("java -jar '" + directory + "/C #1\\nforged \\u001b[31m/kv.jar' kv:status"), log);
+    }
+
     private static String logOf(AnnulusConfig config) {
         PrintStream original = System.err;
         ByteArrayOutputStream log = new ByteArrayOutputStream();

@@ -11,6 +11,7 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.SocketChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -123,6 +124,16 @@ class TerminalCommandsTest {
     @AfterAll
     static void stop() {
         node.close();
+    }
+
+    @Test
+    void textThatALocaleHasDamagedIsRefused() {
+        String damaged = new String("Z\u00fcrich".getBytes(UTF_8), StandardCharsets.US_ASCII);
+
+        assertRefused("'value' contains U+FFFD", run("kv:put", "damaged", damaged));
+        assertRefused("'key' contains U+FFFD", run("kv:delete", damaged));
+        assertRefused("contains U+FFFD", run("kv:export", damaged));
+        assertEquals(2, run("kv:get", "damaged").exitCode());
     }
 
     @Test

@@ -9,6 +9,7 @@ import io.annulus.api.runtime.NodeRuntime;
 import io.annulus.api.storage.StorageEngine;
 import io.annulus.spi.config.SettingsNotices;
 import io.annulus.spi.text.EscapedLog;
+import io.annulus.spi.text.Quoted;
 import io.annulus.support.config.History;
 import io.annulus.support.config.NodeHistory;
 import io.annulus.support.config.Values;
@@ -118,7 +119,7 @@ public final class TransportComponent extends NodePart {
                 LOG.warn(
                         "All users can read {}, or users other than its owner can change it. Run: chmod 600 {}",
                         file.path(),
-                        file.path());
+                        Quoted.forShell(file.path()));
             }
             return Optional.of(NodeKey.in(file));
         } catch (IOException e) {

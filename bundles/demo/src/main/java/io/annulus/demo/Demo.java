@@ -143,6 +143,15 @@ public final class Demo {
         out.println("Node " + number + " is serving.");
     }
 
+    /** One argument is a command line. Several are joined only if the node's console would read them as the same words. */
+    public static String commandLine(List<String> words) throws DemoException {
+        if (words.size() > 1 && !words.stream().allMatch(word -> word.matches("[\\w:.,-]+"))) {
+            throw new DemoException("The node's console would interpret these words again. Nothing was run."
+                    + " Pass the command line as one argument, for example:  kv:demo run 2 \"kv:put city 'New York'\"");
+        }
+        return String.join(" ", words);
+    }
+
     /** Runs a command on the console of a node. */
     public void run(int number, String command) throws DemoException, InterruptedException {
         check(number);

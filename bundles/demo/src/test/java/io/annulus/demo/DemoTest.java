@@ -18,6 +18,13 @@ class DemoTest {
     private final Demo demo = new Demo(nodes, new PrintStream(printed, true, StandardCharsets.UTF_8));
 
     @Test
+    void severalWordsDoNotBecomeConsoleCode() throws DemoException {
+        assertEquals("kv:get -r 2 city", Demo.commandLine(List.of("kv:get", "-r", "2", "city")));
+        assertEquals("kv:status; kv:ring", Demo.commandLine(List.of("kv:status; kv:ring")));
+        assertThrows(DemoException.class, () -> Demo.commandLine(List.of("kv:put", "k", "a;kv:delete other")));
+    }
+
+    @Test
     void threeNodesAreStartedAndShownToWork() throws Exception {
         demo.start(3);
 

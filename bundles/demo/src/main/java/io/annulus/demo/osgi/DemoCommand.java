@@ -74,7 +74,7 @@ public final class DemoCommand implements Action {
                 if (command == null) {
                     throw new DemoException("Specify a command, for example:  kv:demo run 2 \"kv:get city\"");
                 }
-                demo.run(number(node), String.join(" ", command));
+                demo.run(number(node), Demo.commandLine(command));
             }
             case "stop" -> stop(nodes, demo);
             default -> demo.start(number(what));

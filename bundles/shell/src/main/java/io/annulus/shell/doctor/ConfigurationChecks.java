@@ -2,7 +2,9 @@ package io.annulus.shell.doctor;
 
 import io.annulus.api.cluster.Endpoint;
 import io.annulus.shell.doctor.Check.Fault;
+import io.annulus.spi.text.Quoted;
 import io.annulus.support.config.keys.NodeKeys;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -69,7 +71,8 @@ final class ConfigurationChecks {
                 : Fault.error(
                         "users other than its owner can read or change " + file,
                         "anyone who can read it can act as a member of the cluster",
-                        "chmod 600 " + file + "; if somebody may have read it, change the key: kv:cluster-key --new");
+                        "chmod 600 " + Quoted.forShell(Path.of(file))
+                                + "; if somebody may have read it, change the key: kv:cluster-key --new");
     }
 
     /** A node that runs has its port itself. */

@@ -4,7 +4,6 @@ import io.annulus.shell.CommandCall;
 import io.annulus.shell.UnlistedCommands;
 import io.annulus.support.access.User;
 import java.io.IOException;
-import java.lang.reflect.Field;
 import java.util.Collections;
 import java.util.Dictionary;
 import java.util.List;
@@ -14,9 +13,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.apache.karaf.shell.api.action.Action;
-import org.apache.karaf.shell.api.action.Argument;
 import org.apache.karaf.shell.api.action.Command;
-import org.apache.karaf.shell.api.action.Option;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.InvalidSyntaxException;
 import org.osgi.framework.ServiceReference;
@@ -83,21 +80,14 @@ final class CommandGuard {
 
     /** Taken from the parsed fields, so the spelling of an option makes no difference. */
     private static Map<String, String> parameters(Action action) throws ReflectiveOperationException {
-        Action defaults = action.getClass().getConstructor().newInstance();
+        Map<String, Object> defaults =
+                Parameters.of(action.getClass().getConstructor().newInstance());
         Map<String, String> given = new TreeMap<>();
-        for (Class<?> type = action.getClass(); type != null; type = type.getSuperclass()) {
-            for (Field field : type.getDeclaredFields()) {
-                Option option = field.getAnnotation(Option.class);
-                Argument argument = field.getAnnotation(Argument.class);
-                if (option == null && argument == null) {
-                    continue;
-                }
-                field.setAccessible(true);
-                if (!Objects.equals(field.get(action), field.get(defaults))) {
-                    given.put(option != null ? option.name() : argument.name(), String.valueOf(field.get(action)));
-                }
+        Parameters.of(action).forEach((name, value) -> {
+            if (!Objects.equals(value, defaults.get(name))) {
+                given.put(name, String.valueOf(value));
             }
-        }
+        });
         return given;
     }
 

@@ -44,6 +44,7 @@ public abstract class NodeAction implements Action {
 
     /** Runs the command in any host, for a user who may run it, and returns its exit code. */
     public final int runOn(WaitingNode node, PrintStream out) throws Exception {
+        Parameters.requireIntact(this);
         try {
             runThroughRestarts(node, out);
         } catch (Exception e) {

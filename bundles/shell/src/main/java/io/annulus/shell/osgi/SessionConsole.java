@@ -4,6 +4,7 @@ import io.annulus.shell.Console;
 import io.annulus.shell.TerminalStream;
 import java.io.PrintStream;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
@@ -22,6 +23,11 @@ final class SessionConsole implements Console {
     /** Karaf's own way to write a file, which keeps the terminal as its output. */
     private static final Pattern TAC_TO_FILE = Pattern.compile("\\|\\s*(shell:)?tac\\s[^|]*(-f|--file)[^|]*$");
 
+    /** In the POSIX locale, as under an init system, Java 17 would print a question mark for every character beyond ASCII. */
+    private static final Charset CHARSET = Charset.defaultCharset().equals(StandardCharsets.US_ASCII)
+            ? StandardCharsets.UTF_8
+            : Charset.defaultCharset();
+
     private final Session session;
 
     SessionConsole(Session session) {
@@ -30,13 +36,13 @@ final class SessionConsole implements Console {
 
     /** The command's output. It is not flushed in a pipeline, where another thread writes to JLine's buffer, which is not thread-safe. */
     PrintStream output() throws InterruptedException {
-        PrintStream out = isRedirected() || isInPipeline() ? System.out : unbuffered();
+        PrintStream out = isRedirected() || isInPipeline() ? new PrintStream(System.out, false, CHARSET) : unbuffered();
         return isTerminal() ? new TerminalStream(out) : out;
     }
 
     /** Gogo connects {@code System.out} to the session's buffered stream through an NIO channel, which passes on no flush. */
     private PrintStream unbuffered() {
-        return new PrintStream(System.out, true, Charset.defaultCharset()) {
+        return new PrintStream(System.out, true, CHARSET) {
             @Override
             public void write(byte[] bytes, int offset, int length) {
                 super.write(bytes, offset, length);
