@@ -22,6 +22,14 @@
       <artifactId>org.osgi.service.component.annotations</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.osgi</groupId>
+      <artifactId>osgi.core</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.karaf.shell</groupId>
+      <artifactId>org.apache.karaf.shell.core</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.apache.karaf.diagnostic</groupId>
       <artifactId>org.apache.karaf.diagnostic.boot</artifactId>
       <version>${karaf.version}</version>

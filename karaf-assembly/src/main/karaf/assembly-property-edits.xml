@@ -137,5 +137,75 @@
       <key>whoami</key>
       <value>viewer, manager, admin</value>
     </edit>
+    <edit>
+      <!-- For commands without a rule. The configuration, service properties, log and events can hold values and passwords. -->
+      <file>system.properties</file>
+      <operation>put</operation>
+      <key>karaf.secured.command.compulsory.roles</key>
+      <value>manager,admin</value>
+    </edit>
+    <edit>
+      <!-- What a viewer may see of Karaf. -->
+      <file>org.apache.karaf.command.acl.bundle.cfg</file>
+      <operation>put</operation>
+      <key>list</key>
+      <value>viewer, manager, admin</value>
+    </edit>
+    <edit>
+      <file>org.apache.karaf.command.acl.bundle.cfg</file>
+      <operation>put</operation>
+      <key>status</key>
+      <value>viewer, manager, admin</value>
+    </edit>
+    <edit>
+      <file>org.apache.karaf.command.acl.bundle.cfg</file>
+      <operation>put</operation>
+      <key>headers</key>
+      <value>viewer, manager, admin</value>
+    </edit>
+    <edit>
+      <file>org.apache.karaf.command.acl.feature.cfg</file>
+      <operation>put</operation>
+      <key>list</key>
+      <value>viewer, manager, admin</value>
+    </edit>
+    <edit>
+      <file>org.apache.karaf.command.acl.feature.cfg</file>
+      <operation>put</operation>
+      <key>status</key>
+      <value>viewer, manager, admin</value>
+    </edit>
+    <edit>
+      <file>org.apache.karaf.command.acl.system.cfg</file>
+      <operation>put</operation>
+      <key>version</key>
+      <value>viewer, manager, admin</value>
+    </edit>
+    <edit>
+      <!-- A failed command's error, which the console shows, can quote a value. -->
+      <file>org.ops4j.pax.logging.cfg</file>
+      <operation>put</operation>
+      <key>log4j2.logger.typed.name</key>
+      <value>org.apache.karaf.shell.support.ShellUtil</value>
+    </edit>
+    <edit>
+      <file>org.ops4j.pax.logging.cfg</file>
+      <operation>put</operation>
+      <key>log4j2.logger.typed.level</key>
+      <value>OFF</value>
+    </edit>
+    <edit>
+      <!-- At DEBUG, this logs every command line. -->
+      <file>org.ops4j.pax.logging.cfg</file>
+      <operation>put</operation>
+      <key>log4j2.logger.commands.name</key>
+      <value>org.apache.karaf.shell.impl.console.osgi.LoggingCommandSessionListener</value>
+    </edit>
+    <edit>
+      <file>org.ops4j.pax.logging.cfg</file>
+      <operation>put</operation>
+      <key>log4j2.logger.commands.level</key>
+      <value>INFO</value>
+    </edit>
   </edits>
 </property-edits>

@@ -7,7 +7,7 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
-/** Our part of what {@code dev:dump-create} writes. */
+/** Our part of every dump. */
 @Component
 public final class KarafDump implements DumpProvider {
 

@@ -1,6 +1,7 @@
 package io.annulus.itests.karaf;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.rig.process.CommandResult;
 import java.io.File;
@@ -27,14 +28,20 @@ class ClientScriptIT {
     @Test
     void commandBecomesABatchWithoutExpansion() throws Exception {
         String command = "kv:put k '$HOME `id` \\n * \"'\nEND\nkv:get k";
-        assertEquals("[-b]" + command + " \n", received(command));
+        assertEquals("[-b]" + command + "\n", received(command));
     }
 
     @Test
     void optionsKeepTheirValues() throws Exception {
         assertEquals(
-                "[-b][-u][a b][-v][-p][-b]kv:get -r 2 k \n",
-                received("-u", "a b", "-v", "kv:get", "-p", "-b", "--", "-r", "2", "k"));
+                "[-b][-u][a b][-v][-p][-b]kv:get -r 2 k\n",
+                received("-u", "a b", "-v", "-p", "-b", "--", "kv:get", "-r", "2", "k"));
+    }
+
+    @Test
+    void severalArgumentsAreQuotedAndStartWithACommand() throws Exception {
+        assertEquals("[-b]kv:put -k a '' ''b\\;\\ c\n", received("kv:put", "-k", "a", "", "b; c"));
+        assertTrue(received("kv:put a", "b").startsWith("'kv:put a' is not the name of a command. Nothing was run."));
     }
 
     @Test
@@ -54,10 +61,10 @@ class ClientScriptIT {
     void commandsWhoseOutputIsShownNameATerminal() throws Exception {
         Files.writeString(directory.resolve("commands"), "kv:get '$a'\nkv:get b\n");
         String prefix = "[-f][/dev/fd/9]TERM = dumb; ";
-        assertEquals("[-b]" + prefix + "kv:keys \ninput", receivedOnTerminal("kv:keys <input"));
+        assertEquals("[-b]" + prefix + "kv:keys\ninput", receivedOnTerminal("kv:keys <input"));
         assertEquals("[-b]" + prefix + "input\n", receivedOnTerminal("-b <input"));
         assertEquals("[-f][commands]" + prefix + "kv:get '$a'\nkv:get b\n", receivedOnTerminal("-f commands"));
-        assertEquals("[-u][a]" + prefix + "kv:get -r 2 k \n", receivedOnTerminal("-u a kv:get -- -r 2 k"));
+        assertEquals("[-u][a]" + prefix + "kv:get -r 2 k\n", receivedOnTerminal("-u a kv:get -r 2 k"));
     }
 
     @Test
@@ -69,7 +76,7 @@ class ClientScriptIT {
         assertEquals("[-f]", receivedOnTerminal("-f"));
         assertEquals("[--help]", receivedOnTerminal("-b --help"));
         assertEquals("[--bogus]", receivedOnTerminal("-b --bogus"));
-        assertEquals("[--][kv:keys ]", receivedOnTerminal("kv:keys | cat"));
+        assertEquals("[-f][/dev/fd/9]kv:keys\n", receivedOnTerminal("kv:keys | cat"));
         assertEquals("[-b]input", receivedOnTerminal("-b <input | cat"));
     }
 
@@ -79,11 +86,11 @@ class ClientScriptIT {
         String options = ". \"$DIRNAME/setenv\"; printf %s \"$KARAF_OPTS\"";
         for (String line : List.of("kv:watch", "kv:keys | cat", "-b <input | cat", "-f input")) {
             assertEquals(
-                    "-Dorg.jline.terminal.provider=dumb -Dorg.jline.terminal.output=forced-out -Dmine",
+                    "-Dorg.jline.terminal.provider=dumb -Dorg.jline.terminal.output=forced-out -Dfile.encoding=UTF-8 -Dmine",
                     onTerminal(options, line),
                     line);
         }
-        assertEquals("-Dmine", onTerminal(options, "-a 8102"));
+        assertEquals("-Dfile.encoding=UTF-8 -Dmine", onTerminal(options, "-a 8102"));
     }
 
     @Test

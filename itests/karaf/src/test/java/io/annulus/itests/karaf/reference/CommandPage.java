@@ -3,6 +3,7 @@ package io.annulus.itests.karaf.reference;
 import static io.annulus.itests.karaf.reference.Markdown.code;
 import static io.annulus.itests.karaf.reference.Markdown.sentence;
 
+import io.annulus.rig.artifact.Artifact;
 import java.io.IOException;
 import java.io.StringReader;
 import java.util.Collections;
@@ -76,6 +77,13 @@ final class CommandPage {
                 roles.put(file.getKey().substring(ACL.length()), lines);
             }
         }
+    }
+
+    /** The dump command is in Karaf's scope {@code dev}, and has that scope's roles. */
+    static List<Class<?>> kvCommands() throws IOException {
+        return Artifact.annotated(Command.class).stream()
+                .filter(type -> type.getAnnotation(Command.class).scope().equals("kv"))
+                .toList();
     }
 
     String text() {

@@ -3,7 +3,6 @@ package io.annulus.itests.karaf.reference;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.annulus.rig.artifact.Artifact;
 import io.annulus.shell.UnlistedCommands;
 import io.annulus.shell.osgi.NodeAction;
 import java.io.StringReader;
@@ -32,7 +31,7 @@ class CommandRolesTest {
 
     @Test
     void eachCommandSaysWhoMayUseIt() throws Exception {
-        Set<String> commands = Artifact.annotated(Command.class).stream()
+        Set<String> commands = CommandPage.kvCommands().stream()
                 .map(type -> type.getAnnotation(Command.class))
                 .map(command -> command.scope() + ":" + command.name())
                 .collect(Collectors.toCollection(TreeSet::new));
@@ -56,7 +55,7 @@ class CommandRolesTest {
     /** The ACL file of an upgraded node does not list them, and only that class checks for it. */
     @Test
     void commandsAfterTheFirstReleaseGuardThemselves() throws Exception {
-        for (Class<?> type : Artifact.annotated(Command.class)) {
+        for (Class<?> type : CommandPage.kvCommands()) {
             String name = type.getAnnotation(Command.class).name();
 
             assertTrue(

@@ -2,12 +2,10 @@ package io.annulus.itests.karaf.reference;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.annulus.rig.artifact.Artifact;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.apache.karaf.shell.api.action.Command;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -30,7 +28,7 @@ class ReferencePagesTest {
 
     @Test
     void commandsAreThoseOfTheBundles() throws IOException {
-        check("commands.md", new CommandPage(Artifact.annotated(Command.class), features.texts()).text());
+        check("commands.md", new CommandPage(CommandPage.kvCommands(), features.texts()).text());
     }
 
     private static void check(String name, String text) throws IOException {
