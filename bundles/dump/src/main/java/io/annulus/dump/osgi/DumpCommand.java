@@ -1,6 +1,9 @@
 package io.annulus.dump.osgi;
 
+import io.annulus.spi.file.PrivateFiles;
 import java.io.File;
+import java.io.IOException;
+import java.nio.file.StandardOpenOption;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
@@ -44,9 +47,14 @@ public final class DumpCommand implements Action {
     BundleContext context;
 
     @Override
-    public Object execute() {
+    public Object execute() throws IOException {
         String time = NAME.format(ZonedDateTime.now(ZoneOffset.UTC));
         File file = new File(name != null ? name : time + (directory ? "" : ".zip"));
+        if (directory) {
+            PrivateFiles.createDirectories(file.toPath());
+        } else {
+            PrivateFiles.write(file.toPath(), new byte[0], StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        }
         DumpDestination destination = directory ? Dump.directory(file) : Dump.zip(file);
         Dump.dump(context, new WithoutProperties(destination), noThreadDump, noHeapDump || !heapDump);
         System.out.println("Created dump " + destination);

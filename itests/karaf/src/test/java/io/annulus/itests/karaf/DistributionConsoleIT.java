@@ -13,11 +13,13 @@ import io.annulus.rig.process.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import java.util.zip.ZipFile;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -122,6 +124,18 @@ class DistributionConsoleIT {
                 }
             }
         }
+    }
+
+    @Test
+    void aDumpIsAnArchiveOnlyForItsOwner() throws Exception {
+        Path archive = work.resolve("dump.zip");
+
+        karaf.run("dev:dump-node " + archive);
+
+        try (ZipFile zip = new ZipFile(archive.toFile())) {
+            assertTrue(zip.stream().anyMatch(entry -> entry.getName().equals("annulus/status.txt")));
+        }
+        assertEquals(PosixFilePermissions.fromString("rw-------"), Files.getPosixFilePermissions(archive));
     }
 
     @Test
