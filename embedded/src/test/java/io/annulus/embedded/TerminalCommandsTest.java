@@ -64,6 +64,7 @@ class TerminalCommandsTest {
             plan --discard
             commit ! plan
             truncate -k locks --confirm locks
+            truncate -k locks --confirm locks --accept-absent n4,n5
             keyspace-drop --confirm locks locks
             join ! lone
             decommission ! own

@@ -9,10 +9,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.Snapshot;
+import io.annulus.storage.file.CheckedFile;
+import io.annulus.storage.file.Directory;
 import io.annulus.storage.testkit.DirectoryEngine;
 import io.annulus.storage.testkit.SetRecords;
+import io.annulus.storage.testkit.SimulatedDirectory;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -56,6 +60,18 @@ class ReplacedStoreTest {
         store.world().settle();
         store.reopen();
         assertEquals(List.of(1, 4), keys(store));
+    }
+
+    @Test
+    void theRequestKeepsTheBytesOfFormat11() throws IOException {
+        Directory root = SimulatedDirectory.top(scheduled("first", false).disk());
+
+        assertEquals(
+                "046669727374",
+                HexFormat.of().formatHex(CheckedFile.read(root, "restore").orElseThrow()));
+        assertEquals(
+                "6265666f72652d66697273742d31",
+                HexFormat.of().formatHex(CheckedFile.read(root, "restore-saves").orElseThrow()));
     }
 
     @Test

@@ -110,7 +110,8 @@ class ImportFilesTest {
     void aRedisDumpWithAnExpiryIsRefusedBeforeTheFirstWrite() {
         String dump = FIRST.repeat(3) + "{\"db\":0,\"key\":\"session\",\"ttl\":60,\"value\":1}";
 
-        String message = assertThrows(IOException.class, () -> load("latest", dump)).getMessage();
+        String message =
+                assertThrows(IOException.class, () -> load("latest", dump)).getMessage();
 
         assertTrue(message.contains("'ttl'"), message);
         assertEquals(List.of(), values("latest", "first"));

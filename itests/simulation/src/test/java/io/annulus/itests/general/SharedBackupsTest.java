@@ -103,7 +103,7 @@ class SharedBackupsTest {
         assertTrue(written <= SLICES + 2, backups.pages::toString);
         assertTrue(backups.service(2).status().lastGood().orElseThrow().startMillis() < startMillis + 2_000);
         assertEquals(1, backups.run(2, () -> backups.service(2).list(directory)).size());
-        ring.await(ring.annulus(2).truncate("default"));
+        ring.await(ring.annulus(2).truncate("default", Set.of(ring.id(victim))));
         backups.restore(2, directory);
         assertEquals(KEYS, backups.filled("default", KEYS));
     }
