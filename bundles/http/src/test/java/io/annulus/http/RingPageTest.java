@@ -103,7 +103,8 @@ class RingPageTest {
         assertAnswer("\"down for 60 s\"", text("#nodes tbody tr:nth-child(3) td:nth-child(4)"));
         assertAnswer("\"900 operations per second\"", text("#rate-now"));
         assertAnswer("\"\"", text("#link"));
-        assertFalse(browser.console().contains("\"level\""), browser.console());
+        String console = browser.console();
+        assertFalse(console.contains("\"level\""), console);
         browser.photograph(PICTURES.resolve("ring-page-light.png"));
         browser.prefer("dark");
         browser.photograph(PICTURES.resolve("ring-page-dark.png"));

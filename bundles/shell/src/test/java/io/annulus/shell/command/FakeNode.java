@@ -356,7 +356,7 @@ final class FakeNode implements Annulus {
     }
 
     @Override
-    public CompletionStage<Set<NodeId>> dropKeyspace(String name) {
+    public CompletionStage<Set<NodeId>> dropKeyspace(String name, Set<NodeId> absent) {
         return CompletableFuture.completedFuture(Set.of());
     }
 

@@ -29,7 +29,8 @@ final class Surface {
     /** The packages that api/README.md reserves for the Annulus bundles. */
     private static final Pattern SPI = Pattern.compile("io\\.annulus\\.api\\.(message|runtime|storage|version)\\..*");
 
-    private static final Pattern COMMAND = Pattern.compile("@Command\\(.*?\\bname = \"([^\"]+)\"", Pattern.DOTALL);
+    private static final Pattern COMMAND =
+            Pattern.compile("@Command\\(\\s*scope = \"(\\w+)\".*?\\bname = \"([^\"]+)\"", Pattern.DOTALL);
 
     private Surface() {}
 
@@ -82,7 +83,7 @@ final class Surface {
                 for (Path file : sources(folder)) {
                     COMMAND.matcher(Files.readString(file))
                             .results()
-                            .forEach(found -> commands.put("kv:" + found.group(1), classOf(file)));
+                            .forEach(found -> commands.put(found.group(1) + ":" + found.group(2), classOf(file)));
                 }
             }
         }
