@@ -39,7 +39,7 @@ public final class SnapshotWait {
                     throw new IllegalStateException(
                             "No snapshot was taken, because " + cause
                                     + ". A restore of all nodes could lack acknowledged writes. Start all nodes and run kv:hints --wait 10m,"
-                                    + " or accept that loss with kv:snapshot --accept-missing (createAcceptingMissing, or in JMX createSnapshotAcceptingMissing).");
+                                    + " or accept that loss with kv:snapshot --accept-missing create NAME (createAcceptingMissing, or in JMX createSnapshotAcceptingMissing).");
                 });
     }
 

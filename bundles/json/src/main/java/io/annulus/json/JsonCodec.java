@@ -52,7 +52,10 @@ public final class JsonCodec {
                 return bytes;
             } catch (IOException e) {
                 throw new IllegalArgumentException(
-                        "A " + type.toCanonical() + " cannot be written as JSON and read again: " + e.getMessage(), e);
+                        "A " + type.toCanonical()
+                                + " cannot be written as JSON and read again. Use a record, or a class with a constructor without parameters, or pass your own mapper. Cause: "
+                                + e.getMessage(),
+                        e);
             }
         }
 

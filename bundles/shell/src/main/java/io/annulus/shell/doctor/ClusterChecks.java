@@ -54,7 +54,7 @@ final class ClusterChecks {
                                         patient.startup().problems().stream().map(Problem::message))
                                 .collect(Collectors.joining("; ")),
                         "No keyspace is available in this Karaf instance.",
-                        "Fix the other findings. The node's log has the cause. In Karaf, scr:list shows which components are waiting.");
+                        "Fix the cause that this or another finding names. The node's log has the details. In Karaf, scr:list shows which components are waiting.");
     }
 
     private static Stream<Fault> serving(Patient patient) {

@@ -123,9 +123,8 @@ public abstract class WaitingNode implements Node {
     public <T> T await(Class<T> type) throws CommandException, InterruptedException {
         Optional<T> service = now(type);
         while (service.isEmpty()) {
-            sleepOr("The node did not start within " + waitSeconds
-                    + " s. The node's log has the cause. In Karaf, scr:list shows unsatisfied components."
-                    + startProblems());
+            sleepOr("The node did not start within " + waitSeconds + " s." + startProblems()
+                    + " The node's log has the details. In Karaf, scr:list shows unsatisfied components.");
             service = now(type);
         }
         return service.get();

@@ -160,7 +160,7 @@ final class LineParser {
         if (foreign.containsKey(kind)) {
             throw new IOException("Line " + text.number() + " has the unknown field " + quoted(foreign.get(kind))
                     + ", which seems to hold " + consequence
-                    + ". To leave it out, name it in kv:import --ignore-fields.");
+                    + ". To leave it out, run kv:import --ignore-fields FIELD,... FILE.");
         }
     }
 
