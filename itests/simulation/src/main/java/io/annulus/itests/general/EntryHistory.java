@@ -34,7 +34,7 @@ final class EntryHistory {
     EntryHistory(Stage stage, Key key) {
         this.stage = stage;
         this.key = key;
-        promises = new EntryPromises(stage, key, stage.world.nanos());
+        promises = new EntryPromises(stage, key, stage.world.nanos(), calls);
     }
 
     int size() {

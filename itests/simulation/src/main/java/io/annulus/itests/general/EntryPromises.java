@@ -7,8 +7,9 @@ import java.util.Optional;
  * Which writes of an entry a call must find, and which of two writes must win. Without receipts, it knows only where and when each call ran.
  *
  * @param firstNanos when the entry was first used
+ * @param calls all calls so far
  */
-record EntryPromises(Stage stage, Key key, long firstNanos) {
+record EntryPromises(Stage stage, Key key, long firstNanos, List<EntryCall> calls) {
 
     /** Right clocks count milliseconds, and a timestamp may be raised a little. */
     private static final long RESOLUTION_NANOS = 5_000_000L;
@@ -62,9 +63,19 @@ record EntryPromises(Stage stage, Key key, long firstNanos) {
                 .filter(cause -> cause != Excuse.LOST_NODE)
                 .findFirst()
                 .or(() -> Excuse.IN_FLIGHT.when(write.isOvertaken))
+                .or(() -> Excuse.LINK_CHANGE.when(mayBePurgedBeforeOldData(write, call)))
                 .or(() -> Excuse.LOST_NODE.when(bearsLoss ? lost > 1 : lost > 0 || !causes.isEmpty()))
                 .or(() -> Excuse.HELD_HINTS.when(
                         !isOnOwners && stage.upsets.since(call.end, origin, key).anyMatch(Excuse.HELD_HINTS::equals)));
+    }
+
+    /** A purged tombstone leaves nothing of the writes up to it that could beat the old data of another region. */
+    private boolean mayBePurgedBeforeOldData(EntryCall write, EntryCall call) {
+        return stage.upsets.hasAcceptedOldData(write.start, call.end)
+                && calls.stream()
+                        .filter(other -> other.kind == EntryCall.Kind.DELETE && other.mayHaveWritten())
+                        .anyMatch(delete -> (!delete.isDone() || delete.end > write.start)
+                                && stage.upsets.hasAcceptedOldData(delete.start, call.end));
     }
 
     /** Whether a write had taken effect for good when a call began. */

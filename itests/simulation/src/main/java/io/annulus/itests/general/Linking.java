@@ -240,6 +240,7 @@ final class Linking {
                 .toList();
         carried.forEach(write -> write.generation = OptionalLong.empty());
         if (acceptsOldData && stage.plan.has(Ingredient.PURGE)) {
+            stage.upsets.acceptOldData();
             stage.ledger.acceptReturn(
                     Excuse.LINK_CHANGE,
                     side.own(),

@@ -16,6 +16,7 @@ final class Upsets {
     private final Stage stage;
     private final List<Upset> upsets = new ArrayList<>();
     private final List<Loss> losses = new ArrayList<>();
+    private final List<Long> acceptanceTicks = new ArrayList<>();
 
     Upsets(Stage stage) {
         this.stage = stage;
@@ -29,6 +30,15 @@ final class Upsets {
     void addLoss(Region region, String node, Predicate<Key> keys) {
         losses.add(new Loss(node, keys, stage.tick()));
         add(Excuse.LOST_NODE, region, keys.and(Owners.in(region).keysOf(node)));
+    }
+
+    /** The operator has linked regions with {@code --accept-old-data}, and so accepted that keys whose tombstones were purged come back. */
+    void acceptOldData() {
+        acceptanceTicks.add(stage.tick());
+    }
+
+    boolean hasAcceptedOldData(long fromTick, long toTick) {
+        return acceptanceTicks.stream().anyMatch(tick -> tick > fromTick && tick < toTick);
     }
 
     /** The causes that have touched a key after a tick. */
