@@ -104,7 +104,8 @@ class RingPageTest {
         assertAnswer("\"900 operations per second\"", text("#rate-now"));
         assertAnswer("\"\"", text("#link"));
         String console = browser.console();
-        assertFalse(console.contains("\"level\""), console);
+        // Without a network, the browser's own start page logs messages too.
+        assertFalse(console.replace("\"message\":\"chrome://", "").contains("\"message\""), console);
         browser.photograph(PICTURES.resolve("ring-page-light.png"));
         browser.prefer("dark");
         browser.photograph(PICTURES.resolve("ring-page-dark.png"));
