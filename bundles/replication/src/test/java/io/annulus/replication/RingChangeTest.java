@@ -63,6 +63,21 @@ final class RingChangeTest {
     }
 
     @Test
+    void noWriteIsAcknowledgedByJoiningNodesOnly() {
+        cluster.adopt(copying);
+        IntStream.of(0, 1, 2).forEach(i -> cluster.believe(cluster.host(i), MemberStatus.DOWN));
+
+        UnavailableException refusal = cluster.failure(
+                UnavailableException.class,
+                cluster.host(3)
+                        .keyspace()
+                        .put(KEY, bytes("a"), WriteOptions.defaults().withSloppy(true)));
+
+        assertEquals(0, refusal.receipt().received());
+        assertEquals(0, holders("a", 3, 4, 5));
+    }
+
+    @Test
     void aSetWithoutStandInsBorrowsAnOwnerOfTheOther() {
         cluster.adopt(copying);
         IntStream.of(1, 2, 5).forEach(i -> cluster.believe(cluster.host(i), MemberStatus.DOWN));

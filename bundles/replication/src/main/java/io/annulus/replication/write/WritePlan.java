@@ -47,14 +47,19 @@ final class WritePlan {
                 }
             }
             if (placement.isMoving()) {
-                placement.replicas().write().forEach(set -> borrowOwners(set, demand.acks(), targets));
+                borrowOwners(placement.replicas().write().get(0), true, demand.acks(), targets);
+                borrowOwners(placement.replicas().write().get(1), false, demand.acks(), targets);
             }
         }
         return targets;
     }
 
-    /** While a key moves, a set that is short of W takes owners of the other set as its stand-ins. */
-    private static void borrowOwners(ReplicaSet set, int acks, List<Target> targets) {
+    /**
+     * While a key moves, a set that is short of W takes owners of the other set as its stand-ins.
+     *
+     * @param needsMember whether joining nodes must not be the only ones that count, because links ask only the members for unsent writes
+     */
+    private static void borrowOwners(ReplicaSet set, boolean needsMember, int acks, List<Target> targets) {
         List<RingMember> counted = targets.stream()
                 .filter(target -> target.reachable() && countsIn(set, target))
                 .map(Target::member)
@@ -66,6 +71,9 @@ final class WritePlan {
                         && !set.isOwner(target.member().node())
                         && !counted.contains(target.member()))
                 .map(Target::member)
+                .filter(member -> !needsMember
+                        || !counted.isEmpty()
+                        || set.list().standIns().contains(member))
                 .distinct()
                 .limit(Math.max(0, Acks.required(set, acks) - counted.size()))
                 .toList();
