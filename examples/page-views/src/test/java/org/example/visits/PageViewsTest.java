@@ -3,7 +3,6 @@ package org.example.visits;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.annulus.api.Keyspace;
-import io.annulus.api.KeyspaceMode;
 import io.annulus.testkit.AnnulusExtension;
 import io.annulus.testkit.InKeyspace;
 import io.annulus.testkit.TestCluster;
@@ -14,7 +13,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class PageViewsTest {
 
     @RegisterExtension
-    final AnnulusExtension annulus = AnnulusExtension.cluster(3).keyspace("visits", KeyspaceMode.CAUSAL);
+    final AnnulusExtension annulus = AnnulusExtension.cluster(3).withProjectBundle();
 
     @Test
     void pageThatNobodyViewedHasNone(Keyspace visits) {

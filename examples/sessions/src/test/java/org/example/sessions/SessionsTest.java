@@ -3,7 +3,6 @@ package org.example.sessions;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.annulus.api.Keyspace;
-import io.annulus.api.KeyspaceMode;
 import io.annulus.testkit.AnnulusExtension;
 import io.annulus.testkit.InKeyspace;
 import io.annulus.testkit.TestCluster;
@@ -18,7 +17,7 @@ class SessionsTest {
     private static final Duration HALF_AN_HOUR = Duration.ofMinutes(30);
 
     @RegisterExtension
-    final AnnulusExtension annulus = AnnulusExtension.cluster(3).keyspace("sessions", KeyspaceMode.CAUSAL);
+    final AnnulusExtension annulus = AnnulusExtension.cluster(3).withProjectBundle();
 
     @Test
     void sessionEndsWithItsTime(TestCluster cluster, Keyspace keyspace) {

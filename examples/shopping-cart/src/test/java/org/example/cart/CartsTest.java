@@ -3,7 +3,6 @@ package org.example.cart;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.annulus.api.Keyspace;
-import io.annulus.api.KeyspaceMode;
 import io.annulus.testkit.AnnulusExtension;
 import io.annulus.testkit.InKeyspace;
 import io.annulus.testkit.TestCluster;
@@ -15,7 +14,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class CartsTest {
 
     @RegisterExtension
-    final AnnulusExtension annulus = AnnulusExtension.cluster(3).keyspace("carts", KeyspaceMode.CAUSAL);
+    final AnnulusExtension annulus = AnnulusExtension.cluster(3).withProjectBundle();
 
     @Test
     void numbersAreSetAndArticlesTakenOut(Keyspace carts) {

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.api.Candidacy;
-import io.annulus.api.KeyspaceSettings;
 import io.annulus.testkit.AnnulusExtension;
 import io.annulus.testkit.TestCluster;
 import java.time.Duration;
@@ -15,7 +14,7 @@ class ReportJobTest {
     private static final Duration LEASE = Duration.ofSeconds(10);
 
     @RegisterExtension
-    final AnnulusExtension annulus = AnnulusExtension.cluster(3).keyspace(KeyspaceSettings.ofLinearizable("jobs", 3));
+    final AnnulusExtension annulus = AnnulusExtension.cluster(3).withProjectBundle();
 
     @Test
     void theJobMovesWhenItsNodeIsCutOff(TestCluster cluster) {

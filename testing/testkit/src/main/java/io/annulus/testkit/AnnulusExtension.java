@@ -86,9 +86,14 @@ public final class AnnulusExtension implements BeforeEachCallback, AfterEachCall
         return new AnnulusExtension(nodes, keyspaces, seed, setup.with(key, value));
     }
 
-    /** Returns a copy with the settings of {@code .cfg} files; see {@link NodeSetup#withFiles}. */
+    /** Returns a copy with the settings of files; see {@link NodeSetup#withFiles}. */
     public AnnulusExtension withFiles(Path fileOrDirectory) {
         return new AnnulusExtension(nodes, keyspaces, seed, setup.withFiles(fileOrDirectory));
+    }
+
+    /** Returns a copy with the keyspaces that the project's bundle declares; see {@link NodeSetup#withProjectBundle}. */
+    public AnnulusExtension withProjectBundle() {
+        return new AnnulusExtension(nodes, keyspaces, seed, setup.withProjectBundle());
     }
 
     /** Returns a copy with a function that keyspaces can name as their {@code merge}. */

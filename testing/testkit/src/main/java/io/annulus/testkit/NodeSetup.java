@@ -54,9 +54,17 @@ public final class NodeSetup {
         return changed(configuration -> configuration.with(key, value));
     }
 
-    /** Applies a {@code .cfg} file, or all {@code annulus.*.cfg} files of a directory. They are read now. */
+    /** Applies a {@code .cfg} file, a bundle's {@code .json} file, or all {@code annulus.*.cfg} files of a directory. They are read now. */
     public NodeSetup withFiles(Path fileOrDirectory) {
-        List<ConfigFile> files = DiskFiles.readAll(fileOrDirectory);
+        List<ConfigFile> files = Declarations.isJson(fileOrDirectory)
+                ? Declarations.read(fileOrDirectory)
+                : DiskFiles.readAll(fileOrDirectory);
+        return changed(configuration -> configuration.with(files));
+    }
+
+    /** Applies the keyspaces and settings that the Maven project under test declares in {@code OSGI-INF/configurator}. They are read now. */
+    public NodeSetup withProjectBundle() {
+        List<ConfigFile> files = Declarations.ofBundle(Path.of("target/classes"));
         return changed(configuration -> configuration.with(files));
     }
 
