@@ -16,7 +16,7 @@
   <properties>
     <!-- What goes into the archive beside the descriptor; its folder "repository" is a Maven repository to Karaf. -->
     <kar.content>${project.build.directory}/content</kar.content>
-    <kar.max.bytes>16000000</kar.max.bytes>
+    <kar.max.bytes>18000000</kar.max.bytes>
     <annulus.sbom.contents.skip>false</annulus.sbom.contents.skip>
     <annulus.sbom.contents>${project.build.directory}/${project.build.finalName}.kar</annulus.sbom.contents>
     <annulus.sbom.dependencies>false</annulus.sbom.dependencies>
@@ -61,13 +61,15 @@
                 <descriptor>mvn:org.apache.karaf.features/standard/${karaf.version}/xml/features</descriptor>
                 <descriptor>mvn:io.annulus/annulus-features/${project.version}/xml/features</descriptor>
               </descriptors>
-              <!-- Ours, and what a stock Karaf does not bring itself. -->
+              <!-- All of ours, and scr, which a stock Karaf lacks. The web server is the host's. -->
               <features>
                 <feature>scr</feature>
                 <feature>annulus-api</feature>
                 <feature>annulus-core</feature>
                 <feature>annulus-watch</feature>
                 <feature>annulus</feature>
+                <feature>annulus-http</feature>
+                <feature>annulus-health</feature>
                 <feature>annulus-demo</feature>
                 <feature>annulus-json</feature>
                 <feature>annulus-jcache</feature>
