@@ -53,6 +53,7 @@
     <module>operations/dump</module>
     <module>operations/health</module>
     <module>operations/demo</module>
+    <module>integrations/maps</module>
     <module>integrations/json</module>
     <module>integrations/jcache</module>
     <module>integrations/resp</module>
@@ -293,6 +294,11 @@
       <dependency>
         <groupId>io.annulus</groupId>
         <artifactId>annulus-lua</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.annulus</groupId>
+        <artifactId>annulus-maps</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -34,6 +34,7 @@
   <subpackage name="health"><allow pkg="io.annulus.health" /></subpackage>
   <subpackage name="dump"><allow pkg="io.annulus.dump" /></subpackage>
   <subpackage name="demo"><allow pkg="io.annulus.demo" /></subpackage>
+  <subpackage name="maps"><allow pkg="io.annulus.maps" /></subpackage>
   <subpackage name="json"><allow pkg="io.annulus.json" /></subpackage>
   <subpackage name="jcache">
     <allow pkg="io.annulus.jcache" />
@@ -48,10 +49,10 @@
   <subpackage name="spring"><allow pkg="io\.annulus\.(spring|embedded|jcache)" regex="true" /></subpackage>
   <subpackage name="checkers"><allow pkg="io\.annulus\.(checkers|simulator)" regex="true" /></subpackage>
   <subpackage name="testkit">
-    <allow pkg="io\.annulus\.(testkit|simulator|membership|regions|repair|replication|ring|runtime|versioning)" regex="true" />
+    <allow pkg="io\.annulus\.(testkit|simulator|maps|membership|regions|repair|replication|ring|runtime|versioning)" regex="true" />
   </subpackage>
   <subpackage name="embedded">
-    <allow pkg="io\.annulus\.(embedded|membership|regions|repair|replication|ring|runtime|versioning|backup|storage|transport|monitoring|shell)" regex="true" />
+    <allow pkg="io\.annulus\.(embedded|maps|membership|regions|repair|replication|ring|runtime|versioning|backup|storage|transport|monitoring|shell)" regex="true" />
   </subpackage>
   <subpackage name="launcher">
     <allow pkg="io\.annulus\.(launcher|embedded)" regex="true" />

@@ -19,6 +19,7 @@
     <bundle start-level="40">mvn:io.annulus/annulus-replication/${project.version}</bundle>
     <bundle start-level="40">mvn:io.annulus/annulus-repair/${project.version}</bundle>
     <bundle start-level="40">mvn:io.annulus/annulus-backup/${project.version}</bundle>
+    <bundle start-level="40">mvn:io.annulus/annulus-maps/${project.version}</bundle>
     <capability>annulus-core;version:Version=0.1.0</capability>
   </feature>
   <feature name="annulus-watch" version="${project.version}" description="Health, events and JMX for an Annulus node">

@@ -41,7 +41,8 @@ public record WriteOptions(
         ALL,
     }
 
-    private static final long MAX_TTL_MILLIS = 100L * 366 * 24 * 3600 * 1000;
+    /** The longest TTL: 100 years. */
+    public static final long MAX_TTL_MILLIS = 100L * 366 * 24 * 3600 * 1000;
 
     public WriteOptions {
         Objects.requireNonNull(level, "level");

@@ -6,6 +6,7 @@ import io.annulus.api.admin.DoubtReport;
 import io.annulus.api.backup.Backups;
 import io.annulus.api.cluster.MemberStatus;
 import io.annulus.api.cluster.NodeSettings;
+import io.annulus.api.map.Maps;
 import io.annulus.api.net.PeerTraffic;
 import io.annulus.api.region.Regions;
 import io.annulus.api.repair.RepairRound;
@@ -15,6 +16,7 @@ import io.annulus.backup.BackupConfig;
 import io.annulus.backup.BackupEnvironment;
 import io.annulus.backup.disk.NodeBackups;
 import io.annulus.backup.disk.Surroundings;
+import io.annulus.maps.NodeMaps;
 import io.annulus.membership.GossipConfig;
 import io.annulus.membership.GossipMembership;
 import io.annulus.regions.RegionsConfig;
@@ -37,6 +39,7 @@ import io.annulus.runtime.system.CompiledApart;
 import io.annulus.runtime.system.RequiredModules;
 import io.annulus.runtime.system.RunningJvm;
 import io.annulus.runtime.system.SystemRuntime;
+import io.annulus.spi.map.MapHost;
 import io.annulus.spi.runtime.Cancellable;
 import io.annulus.spi.runtime.JvmAccess;
 import io.annulus.spi.runtime.Messenger;
@@ -119,6 +122,7 @@ public final class AnnulusNode implements AutoCloseable {
     private NodeMonitor monitor;
     private NodeSnapshots snapshots;
     private ClusterWait waits;
+    private Maps maps;
     private boolean closed;
 
     private AnnulusNode(Configuration keys, TimeSource time) {
@@ -297,6 +301,7 @@ public final class AnnulusNode implements AutoCloseable {
             return created;
         });
         parts.push(() -> loop.run(replication::close));
+        maps = new NodeMaps(((MapHost.Source) replication.annulus()).mapHost());
         repair = loop.call(() -> {
             Repair created = new Repair(new RepairEnvironment(
                     runtime,
@@ -348,6 +353,11 @@ public final class AnnulusNode implements AutoCloseable {
                 .toCompletableFuture()
                 .completeOnTimeout(annulus().drainStatus(), 2 * DRAIN_MILLIS, TimeUnit.MILLISECONDS)
                 .join();
+    }
+
+    /** The maps that all nodes share. Opening one waits until the node serves. */
+    public Maps maps() {
+        return maps;
     }
 
     /** The cluster as this node sees it. */

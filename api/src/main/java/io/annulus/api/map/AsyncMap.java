@@ -12,6 +12,7 @@ import io.annulus.api.WriteOptions;
 import io.annulus.api.WriteResult;
 import io.annulus.api.bulk.Chunk;
 import io.annulus.api.bulk.Cursor;
+import io.annulus.api.bulk.Item;
 import io.annulus.api.bulk.KeyResult;
 import io.annulus.api.feed.Subscription;
 import io.annulus.internal.MapObserver;
@@ -31,6 +32,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /**
@@ -137,14 +139,25 @@ public final class AsyncMap<K, V> {
         if (cursor.isKeysOnly()) {
             throw new IllegalArgumentException("A map needs the values. Use a cursor without keysOnly().");
         }
+        return page(
+                cursor,
+                item -> Map.entry(
+                        convert.keyOf(item.key()),
+                        valueOf(item.key(), item.result()).orElseThrow()));
+    }
+
+    /** The next page of an iteration that transfers no values. */
+    public CompletionStage<Chunk<K>> keys(Cursor cursor) {
+        return page(cursor.keysOnly(), item -> convert.keyOf(item.key()));
+    }
+
+    private <T> CompletionStage<Chunk<T>> page(Cursor cursor, Function<Item, T> form) {
         ReadOptions level = read.replicas() > 0 ? ReadOptions.of(read.replicas()) : ReadOptions.quorum();
         return keyspace.iterate(cursor, level.withTimeoutMillis(read.timeoutMillis()))
                 .thenApply(page -> new Chunk<>(
                         page.items().stream()
                                 .filter(item -> convert.name().owns(item.key()))
-                                .map(item -> Map.entry(
-                                        convert.keyOf(item.key()),
-                                        valueOf(item.key(), item.result()).orElseThrow()))
+                                .map(form)
                                 .toList(),
                         page.next()));
     }

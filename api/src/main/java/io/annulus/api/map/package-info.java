@@ -1,4 +1,4 @@
-/** A typed map over any keyspace. Start with {@link io.annulus.api.map.TypedMap#of}. */
+/** Maps of your own types. Start with {@link io.annulus.api.map.Maps}; a {@link io.annulus.api.map.TypedMap} is a view of any keyspace. */
 @Version("0.3.0")
 package io.annulus.api.map;
 

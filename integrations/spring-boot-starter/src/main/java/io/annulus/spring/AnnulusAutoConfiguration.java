@@ -4,6 +4,7 @@ import io.annulus.api.DiscardListener;
 import io.annulus.api.lock.FencedLock;
 import io.annulus.api.lock.Leadership;
 import io.annulus.api.lock.Locks;
+import io.annulus.api.map.Maps;
 import io.annulus.api.type.MergeFunction;
 import io.annulus.embedded.AnnulusConfig;
 import io.annulus.embedded.AnnulusConfigBuilder;
@@ -103,6 +104,13 @@ public final class AnnulusAutoConfiguration {
     @ConditionalOnMissingBean
     Keyspaces annulusKeyspaces(AnnulusNode node) {
         return node::keyspace;
+    }
+
+    @Bean
+    @ConditionalOnBean(AnnulusNode.class)
+    @ConditionalOnMissingBean
+    Maps annulusMaps(AnnulusNode node) {
+        return node.maps();
     }
 
     @Bean

@@ -27,6 +27,9 @@ public final class Definitions {
     public static final Family<String, Outline> KEYSPACES =
             MetadataKey.family("definition/KEYSPACE", new TextCodec<>(Outline::parse, Outline::text));
 
+    /** The types of the keys and values of a keyspace that is a shared map. */
+    public static final Family<String, String> MAP_TYPES = MetadataKey.family("map/KEYSPACE", TextCodec.TEXT);
+
     /** The name of the periods that govern tombstone purge. Their key is in the replication bundle. */
     public static final String RETENTION = "definition-retention";
 
@@ -73,6 +76,7 @@ public final class Definitions {
     /** Whether an agreed value is one of these. */
     public static boolean includes(String name) {
         return name.startsWith(KEYSPACES.prefix())
+                || name.startsWith(MAP_TYPES.prefix())
                 || List.of(RETENTION, ADOPTING.name(), LEASES_SWEPT.name()).contains(name);
     }
 }

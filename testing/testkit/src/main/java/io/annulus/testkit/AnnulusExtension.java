@@ -4,6 +4,7 @@ import io.annulus.api.DiscardListener;
 import io.annulus.api.Keyspace;
 import io.annulus.api.KeyspaceMode;
 import io.annulus.api.KeyspaceSettings;
+import io.annulus.api.map.Maps;
 import io.annulus.api.type.MergeFunction;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 
 /**
  * A JUnit extension that starts a new in-memory cluster for each test method. Test and {@code @BeforeEach} methods can take a
- * {@link TestCluster} and {@link Keyspace} parameters, the latter optionally with {@link InKeyspace}.
+ * {@link TestCluster}, the {@link Maps} of node 1, and {@link Keyspace} parameters, optionally with {@link InKeyspace}.
  *
  * <pre>
  * &#64;ExtendWith(AnnulusExtension.class)                     // one node with a causal keyspace "default"
@@ -126,7 +127,7 @@ public final class AnnulusExtension implements BeforeEachCallback, AfterEachCall
     @Override
     public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
         Class<?> type = parameter.getParameter().getType();
-        return type == Keyspace.class || type == TestCluster.class;
+        return type == Keyspace.class || type == Maps.class || type == TestCluster.class;
     }
 
     @Override
@@ -140,6 +141,9 @@ public final class AnnulusExtension implements BeforeEachCallback, AfterEachCall
         }
         if (parameter.getParameter().getType() == TestCluster.class) {
             return cluster;
+        }
+        if (parameter.getParameter().getType() == Maps.class) {
+            return cluster.maps();
         }
         Optional<InKeyspace> named = parameter.findAnnotation(InKeyspace.class);
         return cluster.keyspace(

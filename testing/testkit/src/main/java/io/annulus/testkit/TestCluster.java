@@ -8,6 +8,8 @@ import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.WriteOptions;
 import io.annulus.api.WriteResult;
 import io.annulus.api.cluster.NodeId;
+import io.annulus.api.map.Maps;
+import io.annulus.maps.NodeMaps;
 import io.annulus.simulator.SimulatedNode;
 import io.annulus.simulator.SimulatedWorld;
 import io.annulus.spi.runtime.Completion;
@@ -56,6 +58,7 @@ public final class TestCluster implements AutoCloseable {
     private final FaultQueue faults = new FaultQueue();
     private final Map<String, KeyspaceSettings> keyspaces = new TreeMap<>();
     private final Map<String, KeyspaceSettings> created = new ConcurrentHashMap<>();
+    private final Map<Integer, Maps> maps = new ConcurrentHashMap<>();
     private final Nodes nodes;
     private final long seed;
 
@@ -94,6 +97,17 @@ public final class TestCluster implements AutoCloseable {
             throw new IllegalArgumentException(
                     "A test cluster cannot have " + nodes + " nodes. Allowed: 1 to " + MAX_NODES);
         }
+    }
+
+    /** Returns the maps of node 1. */
+    public Maps maps() {
+        return maps(1);
+    }
+
+    /** Returns the maps of the given node. They refuse all calls while the node is down, and work again after a restart, without their listeners. */
+    public Maps maps(int node) {
+        return maps.computeIfAbsent(
+                node, any -> new NodeMaps(new DrivenMapHost(driven, faults, nodes.get(node), node)));
     }
 
     /** Returns a keyspace of node 1. */

@@ -1,6 +1,7 @@
 package io.annulus.replication.admin;
 
 import io.annulus.api.Annulus;
+import io.annulus.api.Client;
 import io.annulus.api.ClientFigures;
 import io.annulus.api.DrainStatus;
 import io.annulus.api.HintStatus;
@@ -44,9 +45,11 @@ import io.annulus.replication.replica.hint.HintStore;
 import io.annulus.replication.replica.truncate.GenerationChange;
 import io.annulus.replication.replica.truncate.Generations;
 import io.annulus.replication.schema.KeyspaceCommands;
+import io.annulus.replication.schema.MapDefinitions;
 import io.annulus.spi.health.Callbacks;
 import io.annulus.spi.health.Monitored;
 import io.annulus.spi.health.ProblemBoard;
+import io.annulus.spi.map.MapHost;
 import io.annulus.spi.metadata.Generation;
 import io.annulus.spi.runtime.Completion;
 import io.annulus.spi.storage.StorageEngine;
@@ -66,7 +69,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** The {@link Annulus} service of a node. Any thread. */
-public final class StoreAnnulus implements Annulus, Monitored {
+public final class StoreAnnulus implements Annulus, Monitored, MapHost.Source {
 
     /** The maximum age of the statistics that this node reports. */
     public static final long STATUS_MILLIS = 250;
@@ -169,6 +172,16 @@ public final class StoreAnnulus implements Annulus, Monitored {
     @Override
     public ProblemBoard board() {
         return node.runtime().problems();
+    }
+
+    @Override
+    public MapHost mapHost() {
+        return new NodeMapHost(this, new MapDefinitions(node, commands), served -> served);
+    }
+
+    @Override
+    public MapHost mapHost(Client client) {
+        return new NodeMapHost(this, new MapDefinitions(node, commands), served -> served.another(client));
     }
 
     @Override
@@ -398,7 +411,7 @@ public final class StoreAnnulus implements Annulus, Monitored {
                 .start(isKnown.test(keyspace)));
     }
 
-    private <T> CompletionStage<T> run(Consumer<Completion<T>> command) {
+    <T> CompletionStage<T> run(Consumer<Completion<T>> command) {
         return onLoop(stage -> command.accept(Completion.of(stage::deliver, stage::deliverFailure)));
     }
 
@@ -421,7 +434,7 @@ public final class StoreAnnulus implements Annulus, Monitored {
         return defined.contains(keyspace);
     }
 
-    private boolean isDropped(String keyspace) {
+    boolean isDropped(String keyspace) {
         return Generation.of(node.ring().agreed(), keyspace).isDropped();
     }
 

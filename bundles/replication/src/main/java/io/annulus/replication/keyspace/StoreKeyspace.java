@@ -108,6 +108,11 @@ public final class StoreKeyspace implements Keyspace, MapObserver.Source {
         caller.access().close(done);
     }
 
+    /** The TTL of a put that has none; 0 if it does not expire. */
+    public long defaultTtlMillis() {
+        return caller.rules().defaultTtlMillis();
+    }
+
     /** The name of the function that merges its siblings; empty text for none. */
     public String merge() {
         return caller.merging().name();

@@ -65,7 +65,7 @@ public final class KeyspaceCommands {
                         completion));
     }
 
-    private Amendment created(Ring ring, String keyspace, Definition wanted) {
+    Amendment created(Ring ring, String keyspace, Definition wanted) {
         requireAgreement(ring);
         Optional<Definition> existing = Definition.of(AgreedValues.of(ring), keyspace);
         if (existing.isPresent()) {

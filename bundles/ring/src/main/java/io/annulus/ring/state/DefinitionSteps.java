@@ -34,7 +34,7 @@ public final class DefinitionSteps {
         }
         for (String keyspace : Generation.keyspacesOf(amendment.values())) {
             if (Generation.of(values, keyspace).isDropped()) {
-                values = Definitions.KEYSPACES.without(values, keyspace);
+                values = Definitions.MAP_TYPES.without(Definitions.KEYSPACES.without(values, keyspace), keyspace);
             }
         }
         layout = ring.move().isPresent() ? layout : withoutDropped(layout, ring.agreed(), values);

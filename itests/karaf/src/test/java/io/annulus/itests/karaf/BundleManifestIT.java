@@ -49,6 +49,7 @@ class BundleManifestIT {
                         "annulus-jcache",
                         "annulus-json",
                         "annulus-lua",
+                        "annulus-maps",
                         "annulus-membership",
                         "annulus-regions",
                         "annulus-repair",
