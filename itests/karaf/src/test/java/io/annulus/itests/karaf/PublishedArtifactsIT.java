@@ -86,6 +86,29 @@ class PublishedArtifactsIT {
     }
 
     @Test
+    void theKarHasTheBundlesOfEveryFeature() throws IOException {
+        try (ZipFile kar = new ZipFile(artifact("kar", "kar").toFile())) {
+            String features = Files.readString(ROOT.resolve("features/target/feature/feature.xml"));
+            List<String> bundles = Pattern.compile("mvn:([^/]+)/([^/]+)/([^/<]+)</bundle>")
+                    .matcher(features)
+                    .results()
+                    .map(bundle -> String.join(
+                            "/",
+                            "repository",
+                            bundle.group(1).replace('.', '/'),
+                            bundle.group(2),
+                            bundle.group(3),
+                            bundle.group(2) + "-" + bundle.group(3) + ".jar"))
+                    .toList();
+
+            assertFalse(bundles.isEmpty());
+            assertEquals(
+                    List.of(),
+                    bundles.stream().filter(jar -> kar.getEntry(jar) == null).toList());
+        }
+    }
+
+    @Test
     void theDistributionListsItsLibraries(@TempDir Path directory) throws Exception {
         String archive = artifact("karaf-assembly", "tar.gz").toString();
         assertEquals(
