@@ -59,7 +59,7 @@
     <!-- In benchmarks. -->
     <file name="NodeArguments|NodeMain" regex="true"><allow pkg="io.annulus.rig" /></file>
   </subpackage>
-  <subpackage name="exam"><allow pkg="io\.annulus\.(exam|embedded)" regex="true" /></subpackage>
+  <subpackage name="exam"><allow pkg="io.annulus.exam" /></subpackage>
 
   <!-- placement, then vote, then state, then history, then service, then topology -->
   <subpackage name="ring">

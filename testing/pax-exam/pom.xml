@@ -18,11 +18,6 @@
   </properties>
 
   <dependencies>
-    <!-- The peers, which are processes with the class path of the tests. -->
-    <dependency>
-      <groupId>io.annulus</groupId>
-      <artifactId>annulus-embedded</artifactId>
-    </dependency>
     <dependency>
       <groupId>io.annulus</groupId>
       <artifactId>annulus-api</artifactId>
@@ -112,15 +107,44 @@
       <groupId>org.osgi</groupId>
       <artifactId>org.osgi.service.component.annotations</artifactId>
     </dependency>
-    <!-- Pax Exam runs JUnit 4; with this its tests run beside those of JUnit 5 and 6. -->
+    <!-- The console of a peer. -->
+    <dependency>
+      <groupId>org.apache.karaf.shell</groupId>
+      <artifactId>org.apache.karaf.shell.core</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.karaf.jaas</groupId>
+      <artifactId>org.apache.karaf.jaas.boot</artifactId>
+      <version>${karaf.version}</version>
+      <scope>provided</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.jupiter</groupId>
+      <artifactId>junit-jupiter</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <!-- Pax Exam runs JUnit 4; Failsafe adds the vintage engine that fits the project's JUnit. -->
     <dependency>
       <groupId>junit</groupId>
       <artifactId>junit</artifactId>
       <version>4.13.2</version>
     </dependency>
     <dependency>
-      <groupId>org.junit.vintage</groupId>
-      <artifactId>junit-vintage-engine</artifactId>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
+      <scope>provided</scope>
     </dependency>
   </dependencies>
 
@@ -129,6 +153,13 @@
       <resource>
         <directory>src/main/resources</directory>
         <filtering>true</filtering>
+      </resource>
+      <resource>
+        <directory>${maven.multiModuleProjectDirectory}/karaf-assembly/src/main/resources/bin</directory>
+        <includes>
+          <include>find-java</include>
+        </includes>
+        <targetPath>io/annulus/exam</targetPath>
       </resource>
     </resources>
   </build>

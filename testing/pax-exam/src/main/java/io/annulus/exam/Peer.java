@@ -1,8 +1,10 @@
 package io.annulus.exam;
 
 import java.util.List;
+import org.osgi.annotation.versioning.ProviderType;
 
-/** A node in a separate process, in the same cluster as the Karaf node. Not thread-safe. */
+/** A further Karaf, in the same cluster as that of the test. Its calls block. Not thread-safe. */
+@ProviderType
 public interface Peer {
 
     /** Its name in the cluster. */
@@ -22,9 +24,16 @@ public interface Peer {
      */
     void put(String keyspace, byte[] key, byte[] value);
 
+    /**
+     * Runs a console command as an administrator, and returns its output. It waits for a command whose component is still starting.
+     *
+     * @throws IllegalStateException if the command fails, with its error message
+     */
+    String run(String command);
+
     /** Kills the process, as {@code kill -9} does. */
     void kill();
 
-    /** Starts the process again after {@link #kill}, with its data. */
+    /** Starts the process again after {@link #kill}, with its data. The next call waits until it serves. */
     void restart();
 }

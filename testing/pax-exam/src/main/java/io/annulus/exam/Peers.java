@@ -1,9 +1,12 @@
 package io.annulus.exam;
 
+import org.osgi.annotation.versioning.ProviderType;
+
 /**
- * The nodes that {@link AnnulusOptions#withPeers} starts in separate processes. A test in Karaf gets them by injection, with {@code @Inject
- * Peers peers}. They stop with Karaf.
+ * The further Karafs that {@link AnnulusOptions#withPeers} starts. A test gets them by injection, with {@code @Inject Peers peers}, once they
+ * serve. They stop with the test's Karaf.
  */
+@ProviderType
 public interface Peers {
 
     /**
@@ -12,4 +15,12 @@ public interface Peers {
      * @param number from 1
      */
     Peer peer(int number);
+
+    /**
+     * Waits until a running peer has the lease of a singleton, and returns that peer. A test cannot kill its own Karaf, so if the singleton runs
+     * there, its bundle is stopped until a peer has taken over. Look up that bundle's services again afterwards.
+     *
+     * @throws IllegalStateException if no peer has the lease within two minutes
+     */
+    Peer running(String keyspace, String singleton);
 }

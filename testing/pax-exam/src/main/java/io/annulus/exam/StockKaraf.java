@@ -23,13 +23,24 @@ import org.ops4j.pax.exam.options.extra.VMOption;
  * are repeated here; not one of them is ours.
  */
 final class StockKaraf {
+    static final String LOGGING = "etc/org.ops4j.pax.logging.cfg";
+    static final String KEPT_LOG = "log4j2.appender.kept.fileName";
+
     private static final String SERVICE_MILLIS = "120000";
 
     private static final long BOOT_MILLIS = 180_000;
 
     private static final String CENTRAL = "https://repo1.maven.org/maven2@id=central";
 
+    /** A TCP port of Karaf, and where it is configured. */
+    record Port(String file, String key, String number) {}
+
     private StockKaraf() {}
+
+    /** Where Pax Exam unpacks each Karaf into a folder of its own. */
+    static Path directory() {
+        return Path.of("target/exam").toAbsolutePath();
+    }
 
     static List<Option> options(String version, LocalRepository repository) {
         Path archive = repository.file("org.apache.karaf", "apache-karaf", version, ".tar.gz");
@@ -42,7 +53,7 @@ final class StockKaraf {
                         .frameworkUrl(archive.toUri().toString())
                         .karafVersion(version)
                         .name("Karaf")
-                        .unpackDirectory(new File("target/exam").getAbsoluteFile())
+                        .unpackDirectory(directory().toFile())
                         .useDeployFolder(false),
                 configureSecurity().disableKarafMBeanServerBuilder(),
                 configureConsole().ignoreLocalConsole().ignoreRemoteShell(),
@@ -51,6 +62,7 @@ final class StockKaraf {
         options.addAll(repositories(repository));
         options.addAll(configurationAfterFeaturesService());
         options.addAll(keptLog());
+        options.addAll(BootFailure.options());
         options.addAll(ports());
         for (String flag : flagsOfKaraf(version)) {
             options.add(new VMOption(flag));
@@ -84,29 +96,35 @@ final class StockKaraf {
 
     /** Writes a copy of the log beside Karaf's directory, because Pax Exam deletes that directory even after a failure. */
     private static List<Option> keptLog() {
-        String file = "etc/org.ops4j.pax.logging.cfg";
+        String file = LOGGING;
         return List.of(
                 editConfigurationFilePut(file, "log4j2.appender.kept.type", "File"),
                 editConfigurationFilePut(file, "log4j2.appender.kept.name", "Kept"),
-                editConfigurationFilePut(file, "log4j2.appender.kept.fileName", "${karaf.base}.log"),
+                editConfigurationFilePut(file, KEPT_LOG, "${karaf.base}.log"),
                 editConfigurationFilePut(file, "log4j2.appender.kept.layout.type", "PatternLayout"),
                 editConfigurationFilePut(file, "log4j2.appender.kept.layout.pattern", "${log4j2.pattern}"),
                 editConfigurationFilePut(file, "log4j2.rootLogger.appenderRef.Kept.ref", "Kept"));
     }
 
     private static List<Option> ports() {
-        List<Integer> free = FreePorts.tcp(4);
+        List<Option> options = new ArrayList<>();
+        for (Port port : freePorts()) {
+            options.add(editConfigurationFilePut(port.file(), port.key(), port.number()));
+            if (port.key().equals(AnnulusOptions.HTTP_PORT)) {
+                options.add(new VMOption("-D" + port.key() + "=" + port.number()));
+            }
+        }
+        return options;
+    }
+
+    static List<Port> freePorts() {
+        List<String> free = FreePorts.tcp(4).stream().map(Object::toString).toList();
         String management = "etc/org.apache.karaf.management.cfg";
-        String http = free.get(3).toString();
         return List.of(
-                editConfigurationFilePut(
-                        "etc/org.apache.karaf.shell.cfg", "sshPort", free.get(0).toString()),
-                editConfigurationFilePut(
-                        management, "rmiRegistryPort", free.get(1).toString()),
-                editConfigurationFilePut(
-                        management, "rmiServerPort", free.get(2).toString()),
-                editConfigurationFilePut("etc/org.ops4j.pax.web.cfg", AnnulusOptions.HTTP_PORT, http),
-                new VMOption("-D" + AnnulusOptions.HTTP_PORT + "=" + http));
+                new Port("etc/org.apache.karaf.shell.cfg", "sshPort", free.get(0)),
+                new Port(management, "rmiRegistryPort", free.get(1)),
+                new Port(management, "rmiServerPort", free.get(2)),
+                new Port("etc/org.ops4j.pax.web.cfg", AnnulusOptions.HTTP_PORT, free.get(3)));
     }
 
     private static List<String> flagsOfKaraf(String version) {

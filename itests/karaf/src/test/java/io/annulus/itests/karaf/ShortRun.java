@@ -13,7 +13,6 @@ public final class ShortRun {
     private ShortRun() {}
 
     public static Option option() {
-        PacedRmi.install();
         return CoreOptions.vmOptions(FLAGS.split(" "));
     }
 }

@@ -4,18 +4,25 @@ import static io.annulus.exam.AnnulusOptions.annulus;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.Assert.assertArrayEquals;
 import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertNotEquals;
+import static org.junit.Assert.assertThrows;
+import static org.junit.Assert.assertTrue;
+import static org.ops4j.pax.exam.CoreOptions.mavenBundle;
 import static org.ops4j.pax.exam.CoreOptions.options;
 
 import io.annulus.api.Keyspace;
 import io.annulus.api.KeyspaceMode;
 import io.annulus.api.ReadOptions;
 import io.annulus.api.WriteOptions;
+import io.annulus.exam.Peer;
 import io.annulus.exam.Peers;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import javax.inject.Inject;
+import org.junit.FixMethodOrder;
 import org.junit.Test;
 import org.junit.runner.RunWith;
+import org.junit.runners.MethodSorters;
 import org.ops4j.pax.exam.Configuration;
 import org.ops4j.pax.exam.Option;
 import org.ops4j.pax.exam.junit.PaxExam;
@@ -23,9 +30,10 @@ import org.ops4j.pax.exam.spi.reactors.ExamReactorStrategy;
 import org.ops4j.pax.exam.spi.reactors.PerClass;
 import org.ops4j.pax.exam.util.Filter;
 
-/** A bundle in Karaf is one node of three. */
+/** Three Karafs run an application. The last test leaves a peer killed. */
 @RunWith(PaxExam.class)
 @ExamReactorStrategy(PerClass.class)
+@FixMethodOrder(MethodSorters.NAME_ASCENDING)
 public class ThreeNodesIT {
 
     private static final byte[] CITY = "city".getBytes(UTF_8);
@@ -40,7 +48,13 @@ public class ThreeNodesIT {
 
     @Configuration
     public static Option[] karafWithTwoPeers() {
-        return options(annulus().withKeyspace("places", KeyspaceMode.CAUSAL).withPeers(2));
+        Option job = mavenBundle("io.annulus.examples", "single-job", System.getProperty("annulus.version"));
+        return options(
+                ShortRun.option(),
+                annulus()
+                        .withKeyspace("places", KeyspaceMode.CAUSAL)
+                        .withApplication(job)
+                        .withPeers(2));
     }
 
     @Test
@@ -56,6 +70,27 @@ public class ThreeNodesIT {
         assertArrayEquals(
                 "Tagus".getBytes(UTF_8), peers.peer(2).get("places", RIVER).get(0));
         assertEquals(1, await(places.get(RIVER, ReadOptions.all())).values().size());
+    }
+
+    @Test
+    public void commandsRunOnAPeer() {
+        Peer peer = peers.peer(1);
+
+        peer.run("kv:put -k places hill Sintra");
+
+        assertEquals("Sintra", peer.run("kv:get -k places hill").strip());
+        String error = assertThrows(IllegalStateException.class, () -> peer.run("kv:get -k nowhere hill"))
+                .getMessage();
+        assertTrue(error, error.contains("peer1") && error.contains("nowhere"));
+    }
+
+    @Test
+    public void theSingletonOutlivesItsNode() {
+        Peer first = peers.running("jobs", "report");
+
+        first.kill();
+
+        assertNotEquals(first.name(), peers.running("jobs", "report").name());
     }
 
     private static <T> T await(CompletionStage<T> stage) throws Exception {

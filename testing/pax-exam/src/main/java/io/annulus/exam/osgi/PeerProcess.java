@@ -1,96 +1,120 @@
 package io.annulus.exam.osgi;
 
 import io.annulus.exam.Peer;
-import java.io.BufferedReader;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 
-/**
- * The process of a peer, asked by lines to its standard input; see {@code PeerMain}. It ends when that closes, and so with Karaf
- * whatever becomes of that.
- */
+/** The process of a peer. It has the installation, Java and JVM options of the test's Karaf, and {@link PeerComponent} answers in it. */
 final class PeerProcess implements Peer {
 
+    private static final String IS_PEER = "annulus.exam.peer";
     private static final HexFormat HEX = HexFormat.of();
 
-    private final String name;
-    private final String endpoint;
-    private final Path state;
-    private Process process;
-    private BufferedReader answers;
-    private boolean ready;
+    /** Longer than the peer's own waits, so that it can report their cause. */
+    private static final Duration ANSWER_LIMIT = LocalNode.LIMIT.plusMinutes(1);
 
-    PeerProcess(String name, String endpoint, Path state) {
-        this.name = name;
-        this.endpoint = endpoint;
-        this.state = state;
+    private final Path home = Path.of(System.getProperty("karaf.home"));
+    private final Path base;
+    private final Mailbox requests;
+    private final Mailbox answers;
+
+    /** Written under the lock. A kill reads it without, so that it can end a call that waits. */
+    private volatile Process process;
+
+    private boolean serving;
+
+    PeerProcess(Path base) {
+        this.base = base;
+        this.requests = Mailbox.requests(base);
+        this.answers = Mailbox.answers(base);
+    }
+
+    static boolean isThisProcess() {
+        return Boolean.getBoolean(IS_PEER);
     }
 
     synchronized void start() {
-        // A peer is killed in the end, and leaves what it has there.
-        Path temporary = state.resolve(name + "-tmp");
-        ProcessBuilder command = new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Djava.io.tmpdir=" + temporary,
-                "-Xmx160m",
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                System.getProperty("annulus.exam.classpath"),
-                "io.annulus.exam.peer.PeerMain",
-                name,
-                endpoint,
-                System.getProperty("annulus.exam.seeds"),
-                state.resolve(name).toString(),
-                System.getProperty("annulus.exam.keyspaces"));
+        answers.take();
+        requests.put("serve\n");
+        serving = false;
         try {
-            Files.createDirectories(temporary);
-            process = command.redirectError(ProcessBuilder.Redirect.appendTo(log().toFile()))
+            process = new ProcessBuilder(command(Files.createDirectories(base.resolve("tmp"))))
+                    .directory(home.toFile())
+                    .redirectErrorStream(true)
+                    .redirectOutput(ProcessBuilder.Redirect.appendTo(log()))
                     .start();
         } catch (IOException e) {
-            throw new UncheckedIOException("Cannot start " + name + ".", e);
+            throw new UncheckedIOException("Cannot start " + name() + ".", e);
         }
-        answers = process.inputReader(StandardCharsets.UTF_8);
-        ready = false;
     }
 
-    /** Whether the process runs, but has not yet said that it serves. Does not block. */
+    /** Of two equal options, the later one applies. */
+    private List<String> command(Path temporary) {
+        List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-Xmx512m"));
+        ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+                .filter(option -> !option.matches("-(agentlib:|Xrun)jdwp.*"))
+                .forEach(command::add);
+        command.addAll(List.of(
+                "-D" + IS_PEER + "=true",
+                "-Djava.io.tmpdir=" + temporary,
+                "-Dkaraf.base=" + base,
+                "-Dkaraf.etc=" + base.resolve("etc"),
+                "-Dkaraf.data=" + base.resolve("data"),
+                "-Dkaraf.log=" + base.resolve("data/log"),
+                "-Dkaraf.instances=" + base.resolve("instances"),
+                "-classpath",
+                System.getProperty("java.class.path"),
+                "org.apache.karaf.main.Main"));
+        return command;
+    }
+
+    boolean isAlive() {
+        return process.isAlive();
+    }
+
+    /** Whether the process runs, but has not yet said that it serves. */
     synchronized boolean isStarting() {
-        try {
-            return !ready && process.isAlive() && !answers.ready();
-        } catch (IOException e) {
-            throw new UncheckedIOException("Cannot read from " + name + ". See " + log(), e);
-        }
+        return !serving && isAlive() && answers.isEmpty();
     }
 
     @Override
     public String name() {
-        return name;
+        return base.getFileName().toString();
     }
 
     @Override
     public List<byte[]> get(String keyspace, byte[] key) {
-        String values = ask("get " + keyspace + " " + HEX.formatHex(key));
-        return values.isEmpty()
-                ? List.of()
-                : Arrays.stream(values.split(",", -1)).map(HEX::parseHex).toList();
+        return ask("get", keyspace, HEX.formatHex(key))
+                .lines()
+                .map(HEX::parseHex)
+                .toList();
     }
 
     @Override
     public void put(String keyspace, byte[] key, byte[] value) {
-        ask("put " + keyspace + " " + HEX.formatHex(key) + " " + HEX.formatHex(value));
+        ask("put", keyspace, HEX.formatHex(key), HEX.formatHex(value));
     }
 
     @Override
-    public synchronized void kill() {
-        process.destroyForcibly();
-        process.onExit().join();
+    public String run(String command) {
+        return ask("run", command);
+    }
+
+    @Override
+    public void kill() {
+        process.destroyForcibly().onExit().join();
     }
 
     @Override
@@ -99,30 +123,33 @@ final class PeerProcess implements Peer {
         start();
     }
 
-    /** The rest of an answer that begins with "ok". */
-    private synchronized String ask(String line) {
-        try {
-            if (!ready) {
-                answer();
-                ready = true;
-            }
-            process.getOutputStream().write((line + "\n").getBytes(StandardCharsets.UTF_8));
-            process.getOutputStream().flush();
-            return answer();
-        } catch (IOException e) {
-            throw new IllegalStateException(name + " is not running. See " + log(), e);
+    private synchronized String ask(String... request) {
+        if (!serving) {
+            // The answer comes once. If it is an error, later calls report their own.
+            serving = true;
+            answer();
         }
+        requests.put(String.join("\n", request));
+        return answer();
     }
 
-    private String answer() throws IOException {
-        String answer = answers.readLine();
-        if (answer == null || !answer.startsWith("ok ")) {
-            throw new IllegalStateException(name + " replied '" + answer + "'. See " + log());
+    private String answer() {
+        Optional<String> answer =
+                Await.within(ANSWER_LIMIT, () -> isAlive() ? answers.take() : Optional.of("error\nIt is not running."));
+        if (answer.isEmpty()) {
+            // A late answer would be taken for that of the next call.
+            kill();
+            throw new IllegalStateException(
+                    name() + " did not answer within " + ANSWER_LIMIT.toSeconds() + " s, and was killed. See " + log());
         }
-        return answer.substring("ok ".length());
+        String[] parts = answer.get().split("\n", 2);
+        if (!parts[0].equals("ok")) {
+            throw new IllegalStateException("The call to " + name() + " failed: " + parts[1] + " See " + log());
+        }
+        return parts[1];
     }
 
-    private Path log() {
-        return state.resolve(name + ".log");
+    private File log() {
+        return new File(home + "-" + name() + ".log");
     }
 }

@@ -2,6 +2,7 @@ package io.annulus.exam.osgi;
 
 import io.annulus.exam.Peer;
 import io.annulus.exam.Peers;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +16,7 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
 
 /**
- * Starts the peers that the options of the test ask for, and ends them with this bundle. The service appears once they serve: a ring can
+ * In the test's Karaf, starts the peers whose folders the options have prepared, and ends them with this bundle. The service appears once they serve: a ring can
  * form before that, and a starting peer drops requests.
  */
 @Component(
@@ -24,23 +25,24 @@ import org.osgi.service.component.annotations.Deactivate;
 public final class PeersComponent implements Peers {
 
     /** After this time the service appears anyway, and a call to a peer waits for it or says why it failed. */
-    private static final long START_NANOS = TimeUnit.SECONDS.toNanos(60);
-
-    private static final long POLL_MILLIS = 50;
+    private static final long START_NANOS = TimeUnit.SECONDS.toNanos(100);
 
     private final List<PeerProcess> peers = new ArrayList<>();
     private final ScheduledExecutorService timer =
             Executors.newSingleThreadScheduledExecutor(task -> new Thread(task, "annulus-exam-peers"));
+    private LocalNode node;
     private ServiceRegistration<Peers> service;
 
     @Activate
     void start(BundleContext context) {
-        String[] seeds = System.getProperty("annulus.exam.seeds").split(",");
-        Path state = Path.of(System.getProperty("karaf.base"), "peers");
-        // The first is the node in Karaf.
+        if (PeerProcess.isThisProcess()) {
+            return;
+        }
+        node = new LocalNode(context);
+        Path folders = Path.of(System.getProperty("karaf.base"), "peers");
         try {
-            for (int number = 1; number < seeds.length; number++) {
-                PeerProcess peer = new PeerProcess("peer" + number, seeds[number], state);
+            for (int number = 1; Files.exists(folders.resolve("peer" + number)); number++) {
+                PeerProcess peer = new PeerProcess(folders.resolve("peer" + number));
                 peer.start();
                 peers.add(peer);
             }
@@ -56,7 +58,7 @@ public final class PeersComponent implements Peers {
             return;
         }
         if (peers.stream().anyMatch(PeerProcess::isStarting) && System.nanoTime() - begunNanos < START_NANOS) {
-            timer.schedule(() -> offerOnceStarted(context, begunNanos), POLL_MILLIS, TimeUnit.MILLISECONDS);
+            timer.schedule(() -> offerOnceStarted(context, begunNanos), Await.POLL_MILLIS, TimeUnit.MILLISECONDS);
         } else {
             service = context.registerService(Peers.class, this, null);
             timer.shutdown();
@@ -69,6 +71,11 @@ public final class PeersComponent implements Peers {
             throw new IllegalArgumentException("Peer " + number + " does not exist. Use 1 to " + peers.size() + ".");
         }
         return peers.get(number - 1);
+    }
+
+    @Override
+    public Peer running(String keyspace, String singleton) {
+        return new SingletonSearch(node, keyspace, singleton).among(peers);
     }
 
     @Deactivate
