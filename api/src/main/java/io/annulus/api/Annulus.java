@@ -202,7 +202,8 @@ public interface Annulus {
 
     /**
      * Creates a keyspace on every node, including nodes that start later, without a file. It needs a majority of the voters.
-     * Repeating the call changes nothing, and a setting that an operator has changed since keeps the operator's value.
+     * Repeating the call changes nothing, and a setting that an operator has changed since keeps the operator's value. The exception is a
+     * higher {@code maxTtlMillis}, which raises the keyspace's as {@link #changeKeyspace} does.
      * The name of a dropped keyspace can be used at once.
      *
      * @return the members that have not confirmed it yet; fails with an {@link IllegalStateException} if nothing was changed, as when
@@ -219,9 +220,9 @@ public interface Annulus {
     CompletionStage<Set<NodeId>> createKeyspace(String name, Map<String, String> settings);
 
     /**
-     * Changes {@code merge}, {@code feed}, {@code maxVersionsBehind} or {@code maxTtlMillis} of a keyspace on every node. For a keyspace from {@link
-     * #createKeyspace} it also changes the settings that nodes without a file use. Operations on the keyspace wait for a moment. It
-     * needs all members. {@code maxTtlMillis} needs an empty keyspace without links, and no hints on any node.
+     * Changes {@code merge}, {@code feed}, {@code maxVersionsBehind} or {@code maxTtlMillis} of a keyspace on every node, and the other
+     * settings on the nodes without a file. Operations on the keyspace wait for a moment. It needs all members. {@code maxTtlMillis} changes
+     * only without links. It can rise while the keyspace has data; any other change of it needs an empty keyspace, and no hints on any node.
      * N, R and W are changed through {@link io.annulus.api.ring.Topology}.
      *
      * @param settings keys of {@code annulus.keyspace-NAME.cfg}; the others keep their values

@@ -431,7 +431,7 @@ public final class AnnulusNode implements AutoCloseable {
     }
 
     /**
-     * A keyspace of the configuration, or one that was {@linkplain Annulus#createKeyspace(String, java.util.Map) created} for every node.
+     * A keyspace of the cluster, whichever node declared or {@linkplain Annulus#createKeyspace(String, java.util.Map) created} it.
      *
      * @throws IllegalArgumentException when there is none of that name
      */

@@ -3,11 +3,13 @@ package io.annulus.replication;
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.replication.node.context.KeyspaceRules;
 import io.annulus.replication.node.context.MaxTtl;
+import io.annulus.replication.schema.Definition;
 import io.annulus.replication.schema.KeyspaceSchema;
 import io.annulus.spi.storage.TableSpec;
 import io.annulus.support.config.KeyspaceValues;
 import io.annulus.support.config.Values;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 
@@ -24,7 +26,7 @@ public record KeyspaceDefinition(
         KeyspaceSettings settings, KeyspaceRules rules, String merge, String source, List<String> notices) {
 
     /** The source of a keyspace that a node serves without a file. */
-    private static final String CREATED = "the ring";
+    static final String CREATED = "the ring";
 
     public KeyspaceDefinition {
         Objects.requireNonNull(settings, "settings");
@@ -50,7 +52,7 @@ public record KeyspaceDefinition(
                 Stream.concat(notices.stream(), Stream.of(notice)).toList());
     }
 
-    /** A keyspace that every node serves, with the values for nodes without a file. */
+    /** A keyspace with the values for nodes without a file. */
     static KeyspaceDefinition created(String name, Values defaults) {
         return new KeyspaceDefinition(KeyspaceValues.settings(name, defaults), KeyspaceRules.of(defaults), "", CREATED);
     }
@@ -59,9 +61,13 @@ public record KeyspaceDefinition(
         return KeyspaceSchema.of(settings, rules, merge);
     }
 
+    /** The settings that are no terms. */
+    Map<String, String> defaults() {
+        return Definition.defaultsOf(rules.addTo(KeyspaceValues.of(settings)));
+    }
+
     /** The same with the terms that the cluster uses. */
-    KeyspaceDefinition under(KeyspaceSchema terms, long boundedSince) {
-        MaxTtl maxTtl = new MaxTtl(terms.maxTtlMillis());
+    KeyspaceDefinition under(KeyspaceSchema terms, long boundedSince, MaxTtl maxTtl) {
         return new KeyspaceDefinition(
                 terms.over(settings),
                 new KeyspaceRules(

@@ -2,6 +2,7 @@ package io.annulus.replication;
 
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.replication.node.context.KeyspaceRules;
+import io.annulus.replication.schema.Definition;
 import io.annulus.spi.directory.SystemKey;
 import io.annulus.spi.directory.SystemValue;
 import io.annulus.spi.runtime.Completion;
@@ -31,6 +32,7 @@ final class KeyspaceHistories {
     /** R and W of a file in the first release, whatever N was. */
     private static final String FIRST_QUORUM = "2";
 
+    private final SystemStore store;
     private final Function<String, Optional<String>> modes;
     private final Predicate<String> isOfAProgram;
 
@@ -45,6 +47,7 @@ final class KeyspaceHistories {
      * @param isOfAProgram whether a program created that keyspace, rather than a file or a bundle
      */
     KeyspaceHistories(SystemStore store, Function<String, Optional<String>> modes, Predicate<String> isOfAProgram) {
+        this.store = store;
         this.isOfAProgram = isOfAProgram;
         this.modes = modes;
         this.recorded = KEY.open(store);
@@ -128,6 +131,23 @@ final class KeyspaceHistories {
         return all;
     }
 
+    /** By keyspace, the {@linkplain KeyspaceDefinition#defaults other settings} of the last file that this node has had so far, if they were recorded. */
+    static Function<String, Optional<Map<String, String>>> lastDefaults(SystemStore store) {
+        Map<String, String> all = KEY.read(store);
+        return keyspace -> defaultsIn(all, keyspace);
+    }
+
+    private static Optional<Map<String, String>> defaultsIn(Map<String, String> all, String keyspace) {
+        Values values = Values.defaults(KeyspaceKeys.FILE, keyspace);
+        for (Setting<?> setting : KeyspaceKeys.FILE.settings()) {
+            String text = all.get(keyspace + "/" + setting.key());
+            values = text == null || setting == KeyspaceKeys.NAME ? values : values.with(setting, text);
+        }
+        return all.containsKey(keyspace + "/" + KeyspaceKeys.MODE.key())
+                ? Optional.of(Definition.defaultsOf(values))
+                : Optional.empty();
+    }
+
     /** Whether a keyspace was last recorded from a file with another NAME. */
     boolean isOfAnotherFile(String keyspace, String instance) {
         return !instances.getOrDefault(keyspace, instance).equals(instance);
@@ -149,7 +169,9 @@ final class KeyspaceHistories {
     private History history(String keyspace) {
         Map<String, String> own = recorded().getOrDefault(keyspace, new TreeMap<>());
         Optional<String> mode = modes.apply(keyspace);
-        History history = new History(own, mode.isPresent());
+        // Without a record it is of the first release, unless this is its first file.
+        History history =
+                new History(own, mode.isPresent() && (!own.isEmpty() || KeyspaceModes.wasDeclared(store, keyspace)));
         return mode.map(known -> history.knowing(KeyspaceKeys.MODE, known)).orElse(history);
     }
 }

@@ -40,7 +40,11 @@ final class KeyspaceModes {
     private static final List<String> MODES =
             List.of(KeyspaceMode.CAUSAL.text(), KeyspaceMode.LAST_WRITE_WINS.text(), KeyspaceMode.LINEARIZABLE.text());
 
-    private record Known(String mode, String source) {}
+    private record Known(String mode, String source) {
+        boolean isOfTheRing() {
+            return source.equals(KeyspaceDefinition.CREATED);
+        }
+    }
 
     private final SystemValue<Map<String, Known>> stored;
     private final Map<String, Known> known = new TreeMap<>();
@@ -69,6 +73,25 @@ final class KeyspaceModes {
 
     boolean isOfAProgram(String name) {
         return known.containsKey(name) && known.get(name).source().isEmpty();
+    }
+
+    /** Whether this node has served a keyspace, and never had a file for it. */
+    boolean isOfTheRing(String name) {
+        return known.containsKey(name) && known.get(name).isOfTheRing();
+    }
+
+    /** Whether the disk says that this node has had a file for a keyspace. */
+    static boolean wasDeclared(SystemStore store, String name) {
+        Known stored = KEY.read(store).get(name);
+        return stored != null && !stored.isOfTheRing();
+    }
+
+    /** Notes the first file of a keyspace that this node has served without one. */
+    void declare(String name, String source) {
+        if (isOfTheRing(name)) {
+            known.put(name, new Known(known.get(name).mode(), source));
+            stored.set(new TreeMap<>(known));
+        }
     }
 
     Set<String> keyspaces() {

@@ -24,12 +24,14 @@ import io.annulus.spi.storage.TableSpec;
 import io.annulus.support.loop.Completions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
- * One keyspace that this node has a file for, or that the ring gives to every node. It is served under the ring's definition, and is
+ * One keyspace that the ring defines, or that this node has a file for. It is served under the ring's definition, and is
  * held back while the ring has none. Owned by the event loop.
  */
 final class OpenKeyspace {
@@ -41,6 +43,7 @@ final class OpenKeyspace {
             KeyspaceModes modes,
             MergeFunctions merges,
             KnownDefinitions known,
+            Function<String, Optional<Map<String, String>>> lastDefaults,
             Consumer<OpenKeyspace> changed) {
 
         /** Whether this node's table of a keyspace has records, once the running appends have ended. Tombstones are records too. */
@@ -60,7 +63,14 @@ final class OpenKeyspace {
     }
 
     /** What the disk must be prepared for. */
-    private record Shape(String mode, boolean hasFeed, long maxTtlMillis) {}
+    private record Shape(String mode, boolean hasFeed, long maxTtlMillis) {
+        /** The greatest TTL concerns the disk only until the ring has agreed on it. */
+        boolean suits(Shape other, boolean isAgreed) {
+            return mode.equals(other.mode)
+                    && hasFeed == other.hasFeed
+                    && (isAgreed || maxTtlMillis == other.maxTtlMillis);
+        }
+    }
 
     private static final int WIPE_MILLIS = 20;
     private static final int RETRY_MILLIS = 1_000;
@@ -72,6 +82,10 @@ final class OpenKeyspace {
     private final NodeContext node;
     private final String name;
     private Optional<KeyspaceDefinition> file = Optional.empty();
+
+    /** The other settings of the file, or of the last one. Empty if there was none, or they were not needed yet. */
+    private Optional<Map<String, String>> defaults = Optional.empty();
+
     private Optional<Completion<Keyspace>> opener = Optional.empty();
     private Optional<StoreKeyspace> handle = Optional.empty();
     private Optional<KeyspaceDefinition> installed = Optional.empty();
@@ -86,7 +100,7 @@ final class OpenKeyspace {
     private boolean hasServed;
     private List<Problem> lastProblems = List.of();
     private boolean hasDifferedInMode;
-    private boolean wasFiledFirst;
+    private boolean isFileNew;
     private boolean isPreparing;
     private boolean isListed;
     private boolean isClosed;
@@ -95,6 +109,9 @@ final class OpenKeyspace {
         this.means = means;
         this.node = means.path().node;
         this.name = name;
+        if (lacksDefaults()) {
+            defaults = means.lastDefaults().apply(name);
+        }
     }
 
     Optional<KeyspaceDefinition> file() {
@@ -103,12 +120,26 @@ final class OpenKeyspace {
 
     /** @param opened gets the handle once the disk is prepared; the ring may not have agreed on the keyspace by then */
     void configure(KeyspaceDefinition next, Completion<Keyspace> opened) {
-        file = Optional.of(next);
+        replaceFile(next);
         opener = Optional.of(opened);
+        means.modes().declare(name, next.source());
+        if (next.rules().maxTtl().isSet()) {
+            isFileNew = true;
+            node.after(REPORT_MILLIS, this::endWaitForRaise);
+        }
+    }
+
+    private void endWaitForRaise() {
+        boolean hasWaited = awaitsRaise();
+        isFileNew = false;
+        if (hasWaited) {
+            means.changed().accept(this);
+        }
     }
 
     void replaceFile(KeyspaceDefinition next) {
         file = Optional.of(next);
+        defaults = Optional.of(next.defaults());
     }
 
     void unconfigure(Throwable whyNotOpened) {
@@ -122,13 +153,33 @@ final class OpenKeyspace {
         return handle.filter(own -> own == served).isPresent();
     }
 
-    boolean isCreated() {
-        return agreed().flatMap(Definition::defaults).isPresent();
+    boolean isAgreed() {
+        return agreed().isPresent();
     }
 
-    /** Such a keyspace keeps its OSGi service when the ring gives it to every node, so that a join restarts no consumer. */
-    boolean wasFiledFirst() {
-        return wasFiledFirst;
+    Optional<Map<String, String>> defaults() {
+        return defaults;
+    }
+
+    /** The other settings that this node proposes, if the ring's definition has none. */
+    Optional<Map<String, String>> missingDefaults() {
+        return agreed().filter(it -> it.defaults().isEmpty() && it.pause().isEmpty())
+                .filter(it -> file.stream()
+                        .allMatch(own -> own.terms().mode().equals(it.terms().mode())))
+                .flatMap(any -> defaults);
+    }
+
+    /** Whether neither the ring nor a file of this node gives the other settings. */
+    boolean lacksDefaults() {
+        return defaults.isEmpty()
+                && agreed().filter(it -> it.defaults().isEmpty()).isPresent();
+    }
+
+    /** Whether a new file has a higher greatest TTL than is in force. Its program will use that, so the node waits a few seconds for the raise. */
+    boolean awaitsRaise() {
+        return isFileNew
+                && file.flatMap(own -> agreed().filter(it -> it.isRaisedBy(own.terms())))
+                        .isPresent();
     }
 
     boolean isClosed() {
@@ -153,21 +204,23 @@ final class OpenKeyspace {
 
     /** Brings what is served in line with the file and the ring. */
     void update() {
-        if (isClosed || file.isEmpty() && !isCreated()) {
+        if (isClosed || file.isEmpty() && !isAgreed()) {
             close();
             return;
         }
-        wasFiledFirst = file.isPresent() && agreed().isPresent() && (wasFiledFirst || !isCreated());
+
         Definition definition = definition();
         KeyspaceDefinition wanted = wanted(definition);
         hasDifferedInMode |= file.filter(
                         own -> !own.terms().mode().equals(wanted.terms().mode()))
                 .isPresent();
-        boolean isPrepared = prepared.equals(Optional.of(shapeOf(wanted)));
+        boolean isPrepared = prepared.filter(shape -> shape.suits(shapeOf(wanted), isAgreed()))
+                .isPresent();
         boolean isBlocked = needsAnotherMode(wanted.terms().mode()) && (isOccupied() || !isWiped());
         Optional<String> obstacle = obstacle(definition, isPrepared);
         obstacle.ifPresent(why -> node.keyspaces().hold(name, why));
         isListed = isPrepared && !awaitsAgreement();
+        node.keyspaces().setReplicaOnly(name, lacksDefaults());
         if (isPrepared || isBlocked || handle.isPresent()) {
             install(wanted);
         }
@@ -223,8 +276,12 @@ final class OpenKeyspace {
     private KeyspaceDefinition wanted(Definition definition) {
         KeyspaceSchema terms =
                 agreed().isPresent() ? definition.inForce(ring().orElseThrow(), name) : definition.terms();
-        return file.orElseGet(() -> KeyspaceDefinition.created(name, definition.defaultValues(name)))
-                .under(terms, definition.boundedSince());
+        return file.orElseGet(() -> KeyspaceDefinition.created(
+                        name,
+                        definition
+                                .withDefaults(definition.defaults().or(() -> defaults))
+                                .defaultValues(name)))
+                .under(terms, definition.boundedSince(), definition.maxTtl(generation()));
     }
 
     /** A sole member on a copied directory starts no vote, and has nobody to disagree with. */
@@ -251,6 +308,7 @@ final class OpenKeyspace {
         }
         return definition
                 .pause()
+                .filter(any -> !definition.isRaising())
                 .map(any -> "It is paused while its definition changes, which needs a majority of the voters.");
     }
 
@@ -379,6 +437,9 @@ final class OpenKeyspace {
 
     /** Why the node is not ready. A short pause does not count, because all nodes pause together. */
     Optional<String> readinessWait() {
+        if (awaitsRaise()) {
+            return Optional.of("keyspace " + name + " waits for its higher maxTtlMillis");
+        }
         return hasServed && !isOverdue
                 ? Optional.empty()
                 : Optional.of("keyspace " + name + " is not served: "
@@ -396,7 +457,7 @@ final class OpenKeyspace {
                 .heldBecause(name)
                 .filter(any -> isOverdue)
                 .ifPresent(why -> problems.add(DefinitionProblems.notServed(name, why)));
-        ring().filter(any -> !generation().isDropped())
+        ring().filter(any -> !generation().isDropped() && !awaitsRaise())
                 .flatMap(ring -> file.flatMap(
                         own -> DefinitionProblems.ofFile(ring, name, own.source(), own.terms(), definition())))
                 .ifPresent(problems::add);

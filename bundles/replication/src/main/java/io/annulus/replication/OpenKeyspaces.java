@@ -8,13 +8,11 @@ import io.annulus.replication.keyspace.operation.MergeFunctions;
 import io.annulus.replication.node.context.Failures;
 import io.annulus.replication.node.context.NodeContext;
 import io.annulus.replication.node.context.Routes;
-import io.annulus.replication.schema.Definition;
 import io.annulus.replication.schema.DefinitionKeeper;
 import io.annulus.replication.schema.KeyspaceSchema;
 import io.annulus.replication.schema.KnownDefinitions;
 import io.annulus.replication.schema.LocalKeyspaces;
 import io.annulus.spi.metadata.Generation;
-import io.annulus.spi.ring.AgreedValues;
 import io.annulus.spi.runtime.Cancellable;
 import io.annulus.spi.runtime.Completion;
 import io.annulus.spi.text.EscapedLog;
@@ -35,7 +33,7 @@ import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The keyspaces of this node: those of its files, and those that the ring gives to every node. Owned by the event loop. */
+/** The keyspaces of this node: those of the ring, and those of its files. Owned by the event loop. */
 final class OpenKeyspaces implements LocalKeyspaces {
 
     private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(OpenKeyspaces.class));
@@ -60,7 +58,13 @@ final class OpenKeyspaces implements LocalKeyspaces {
     OpenKeyspaces(Environment environment, RequestPath path, KeyspaceModes modes, MergeFunctions merges) {
         this.node = path.node;
         this.means = new OpenKeyspace.Means(
-                environment, path, modes, merges, new KnownDefinitions(node), keyspace -> update(List.of(keyspace)));
+                environment,
+                path,
+                modes,
+                merges,
+                new KnownDefinitions(node),
+                KeyspaceHistories.lastDefaults(environment.storage().system()),
+                keyspace -> update(List.of(keyspace)));
         this.keeper = new DefinitionKeeper(node, this, means.known(), path.agreedRetention, path.used);
     }
 
@@ -70,7 +74,7 @@ final class OpenKeyspaces implements LocalKeyspaces {
         routes.add(node.runtime().problems().add(() -> problems));
         routes.add(node.runtime().problems().addWaits(() -> waits));
         routes.add(means.environment().rings().listen(state -> onRing()));
-        routes.add(means.environment().rings().shareWith(this::shared));
+
         routes.add(() -> open.values().forEach(keyspace -> keyspace.unconfigure(Failures.stopping())));
         onRing();
     }
@@ -143,29 +147,8 @@ final class OpenKeyspaces implements LocalKeyspaces {
         return open.containsKey(name) && open.get(name).file().isPresent();
     }
 
-    private AgreedValues shared(AgreedValues agreed, String name) {
-        Optional<Definition> definition = Definition.of(agreed, name);
-        if (definition.flatMap(Definition::defaults).isPresent()) {
-            return agreed;
-        }
-        Optional<KeyspaceDefinition> file = Optional.ofNullable(open.get(name)).flatMap(OpenKeyspace::file);
-        Definition current = definition
-                .filter(found -> found.pause().isEmpty()
-                        && file.stream()
-                                .allMatch(own ->
-                                        own.terms().mode().equals(found.terms().mode())))
-                .orElseThrow(() -> new IllegalStateException("The definition of keyspace '" + name
-                        + "' is changing, or differs from the file on " + node.self() + ". Run kv:doctor there."));
-        KeyspaceDefinition model = file.orElseGet(() -> KeyspaceDefinition.created(name, current.defaultValues(name)));
-        return current.sharedIn(agreed, model.settings(), model.rules());
-    }
-
     private void onRing() {
-        means.known().all().forEach((name, definition) -> {
-            if (definition.defaults().isPresent()) {
-                open.computeIfAbsent(name, any -> new OpenKeyspace(means, name));
-            }
-        });
+        means.known().all().keySet().forEach(name -> open.computeIfAbsent(name, any -> new OpenKeyspace(means, name)));
         update(open.values());
     }
 
@@ -194,8 +177,7 @@ final class OpenKeyspaces implements LocalKeyspaces {
     private void publish() {
         open.values().removeIf(OpenKeyspace::isClosed);
         Set<String> everywhere = new TreeSet<>(open.keySet());
-        everywhere.removeIf(
-                name -> !open.get(name).isCreated() || open.get(name).wasFiledFirst());
+        everywhere.removeIf(name -> !open.get(name).isAgreed() || open.get(name).lacksDefaults());
         created = Set.copyOf(everywhere);
         List<Problem> found = open.values().stream()
                 .flatMap(keyspace -> keyspace.problems().stream())
@@ -209,7 +191,7 @@ final class OpenKeyspaces implements LocalKeyspaces {
                 .toList();
     }
 
-    /** The keyspaces that every node serves, except those that this node served from a file before. Any thread. */
+    /** The keyspaces that the ring defines, except those whose other settings this node lacks. Any thread. */
     Set<String> created() {
         return created;
     }
@@ -223,12 +205,16 @@ final class OpenKeyspaces implements LocalKeyspaces {
     /** Whether no keyspace waits for its definition or for the disk. */
     boolean areOpen() {
         return open.keySet().stream()
-                .allMatch(name -> node.keyspaces().heldBecause(name).isEmpty());
+                .allMatch(name -> node.keyspaces().heldBecause(name).isEmpty()
+                        && !open.get(name).awaitsRaise());
     }
 
     /** See {@link Replication#isFollowingFiles}. */
     boolean isFollowingFiles() {
-        return keeper.isComparing() && (isAlone() || open.values().stream().anyMatch(OpenKeyspace::hasDifferedInMode));
+        return keeper.isComparing()
+                && (isAlone()
+                        || open.values().stream()
+                                .anyMatch(keyspace -> keyspace.hasDifferedInMode() || keyspace.awaitsRaise()));
     }
 
     private boolean isAlone() {
@@ -237,18 +223,33 @@ final class OpenKeyspaces implements LocalKeyspaces {
 
     @Override
     public SortedMap<String, KeyspaceSchema> configured() {
-        return terms(keyspace -> keyspace.file().map(KeyspaceDefinition::terms));
+        return collect(keyspace -> keyspace.file().map(KeyspaceDefinition::terms));
     }
 
     @Override
     public SortedMap<String, KeyspaceSchema> undefined() {
-        return terms(OpenKeyspace::proposal);
+        return collect(OpenKeyspace::proposal);
     }
 
-    private SortedMap<String, KeyspaceSchema> terms(Function<OpenKeyspace, Optional<KeyspaceSchema>> which) {
-        SortedMap<String, KeyspaceSchema> terms = new TreeMap<>();
-        open.forEach((name, keyspace) -> which.apply(keyspace).ifPresent(found -> terms.put(name, found)));
-        return terms;
+    @Override
+    public Map<String, String> defaultsOf(String keyspace) {
+        return open.get(keyspace).defaults().orElseThrow();
+    }
+
+    @Override
+    public SortedMap<String, Map<String, String>> missingDefaults() {
+        return collect(OpenKeyspace::missingDefaults);
+    }
+
+    private <T> SortedMap<String, T> collect(Function<OpenKeyspace, Optional<T>> which) {
+        SortedMap<String, T> all = new TreeMap<>();
+        open.forEach((name, keyspace) -> which.apply(keyspace).ifPresent(found -> all.put(name, found)));
+        return all;
+    }
+
+    @Override
+    public boolean isOfTheRing(String keyspace) {
+        return means.modes().isOfTheRing(keyspace);
     }
 
     @Override

@@ -267,9 +267,9 @@ class LocalReadsTest {
     }
 
     @Test
-    void aClosedKeyspaceIsRefused() {
+    void aKeyspaceWhoseFileIsClosedIsStillRead() {
         cluster.await(host.replication.closeKeyspace(NAME));
-        cluster.failure(StoreClosedException.class, get(keyspace, ReadOptions.one()));
+        assertTrue(cluster.await(get(keyspace, ReadOptions.one())).value().isPresent());
     }
 
     @Test

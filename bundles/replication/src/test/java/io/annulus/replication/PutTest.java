@@ -175,7 +175,7 @@ final class PutTest {
         Host outsider = cluster.owner(KEY, 4);
         Host starting = cluster.owner(KEY, 0);
         String name = starting.keyspace().settings().name();
-        starting.node.run(() -> starting.replication.closeKeyspace(name));
+        starting.node.run(() -> starting.path().node.keyspaces().hold(name, "The node is preparing its table."));
         cluster.runMillis(100);
 
         WriteResult result = cluster.await(outsider.keyspace().put(KEY, bytes("a")));

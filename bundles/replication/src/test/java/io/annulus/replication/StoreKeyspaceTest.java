@@ -26,6 +26,8 @@ import io.annulus.api.cluster.MemberStatus;
 import io.annulus.api.ring.RingState.Standing;
 import io.annulus.api.storage.Compression;
 import io.annulus.api.storage.Durability;
+import io.annulus.support.config.Values;
+import io.annulus.support.config.keys.KeyspaceKeys;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -158,17 +160,34 @@ final class StoreKeyspaceTest {
     }
 
     @Test
-    void closedKeyspaceAndTwinAreRefused() {
+    void aTwinIsRefusedAndAHandleOutlastsItsFile() {
         Host host = cluster.owner(KEY, 0);
         cluster.failure(
                 IllegalArgumentException.class,
                 host.replication.openKeyspace(Host.definition(cluster.settings, "", "")));
         cluster.await(host.replication.closeKeyspace("ks"));
-        cluster.failure(StoreClosedException.class, keyspace.get(KEY));
-        assertEquals(List.of(), host.replication.annulus().keyspaces());
+        cluster.await(keyspace.put(KEY, KEY));
+        assertEquals(List.of(cluster.settings), host.replication.annulus().keyspaces());
         cluster.await(host.replication.openKeyspace(Host.definition(cluster.settings, "", "")));
         assertTrue(host.replication.annulus().keyspace("ks").isPresent());
         cluster.settle();
+    }
+
+    /** Its table exists without a record of settings, as one of the first release does, which had R = 2. */
+    @Test
+    void theFirstFileOfAKeyspaceFromTheRingGetsTodaysDefaults() {
+        cluster.await(cluster.host(0)
+                .replication
+                .openKeyspace(Host.definition(KeyspaceSettings.of("orders", KeyspaceMode.CAUSAL, 5), "", "")));
+        cluster.runMillis(5_000);
+        Replication later = cluster.host(1).replication;
+        assertEquals("the ring", later.annulus().keyspaceSources().get("orders"));
+
+        KeyspaceDefinition file = cluster.await(later.configureKeyspace(
+                "orders", Values.defaults(KeyspaceKeys.FILE, "orders").with(KeyspaceKeys.COPIES, "5")));
+
+        assertEquals(3, file.settings().reads());
+        assertEquals(List.of(), file.notices());
     }
 
     @Test
@@ -248,6 +267,7 @@ final class StoreKeyspaceTest {
         assertEquals(KeyspaceMode.LAST_WRITE_WINS, orders.settings().mode());
         cluster.await(orders.put(KEY, bytes("a")));
         cluster.await(host.replication.closeKeyspace("orders"));
+        cluster.failure(StoreClosedException.class, orders.get(KEY, ReadOptions.one()));
         cluster.failure(IllegalArgumentException.class, host.replication.openKeyspace(Host.definition(causal, "", "")));
     }
 

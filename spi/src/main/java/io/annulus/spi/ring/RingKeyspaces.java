@@ -19,8 +19,8 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * The keyspaces that a ring defines. Whatever moves, repairs, counts or drops data takes them from here, because a node serves a keyspace only while
- * it has its file or bundle. A ring of an older release may define none yet. Pure.
+ * The keyspaces that a ring defines. Whatever moves, repairs, counts or drops data takes them from here, because a node may not serve a keyspace for
+ * a while, as during a change of its definition. A ring of an older release may define none yet. Pure.
  *
  * <p>Settings that come from the ring have the mode, N, R and W in force, and defaults otherwise. They place keys, and must not serve requests.
  */
@@ -70,8 +70,7 @@ public final class RingKeyspaces {
 
     /** Why work on a keyspace waits, with the fix, as a clause. */
     public static String notServed(String keyspace) {
-        return "this node does not serve keyspace '" + keyspace
-                + "'; give it the keyspace's file or bundle, or run kv:keyspace-create";
+        return "this node does not serve keyspace '" + keyspace + "'; see its other problems in kv:doctor";
     }
 
     private static KeyspaceSettings settingsOf(Ring ring, String name, Definitions.Outline defined) {

@@ -6,7 +6,6 @@ import io.annulus.api.ring.RingState;
 import io.annulus.spi.directory.DirectoryCheck;
 import io.annulus.spi.runtime.Cancellable;
 import io.annulus.spi.runtime.Completion;
-import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -56,12 +55,6 @@ public interface RingService {
      * event loop. Values that come too late need a vote.
      */
     Cancellable foundWith(Supplier<AgreedValues> values);
-
-    /**
-     * For the store: supplies the agreed values under which every node serves the named keyspace, for the automatic join of a node that lacks
-     * its file. The function refuses with an {@link IllegalStateException}. On the event loop.
-     */
-    Cancellable shareWith(BiFunction<AgreedValues, String, AgreedValues> sharing);
 
     /** For the store: whether only an operator may cause a vote, because it would declare a copied data directory to be the latest. */
     boolean votesOnlyOnRequest();

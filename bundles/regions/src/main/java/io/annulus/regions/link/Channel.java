@@ -243,7 +243,7 @@ public final class Channel {
         Optional<LinkedKeyspace> keyspace = local.keyspace(name);
         return welcome.flatMap(known -> {
             if (keyspace.isEmpty() || !known.pasts().containsKey(name)) {
-                return Optional.of(local.self() + " does not serve it; configure it on every node");
+                return Optional.of(local.self() + " does not serve it; run kv:doctor there");
             }
             return clockRefusal(name)
                     .or(() -> Optional.ofNullable(known.refusals().get(name)));

@@ -73,7 +73,7 @@ public record Terms(LocalRing local) {
         }
         if (keyspace.isEmpty()) {
             return Optional.of("the gateway " + local.self() + " of region " + ownName
-                    + " does not serve it; configure it on every node");
+                    + " does not serve it; create it in that region, or run kv:doctor there");
         }
         if (!describe(keyspace.get()).equals(offered.terms())) {
             return Optional.of("it has " + describe(keyspace.get()) + " in region " + ownName + " but "

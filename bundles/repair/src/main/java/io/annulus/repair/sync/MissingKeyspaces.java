@@ -2,18 +2,15 @@ package io.annulus.repair.sync;
 
 import io.annulus.api.admin.Problem;
 import io.annulus.api.ring.KeyspaceQuorum;
-import io.annulus.api.ring.Ring;
 import io.annulus.repair.RepairEnvironment;
-import io.annulus.spi.ring.Movement;
 import io.annulus.spi.ring.RingKeyspaces;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
-/** Reports the keyspaces that this node does not serve although other nodes depend on it for them. Owned by the event loop, except for {@link #problems}. */
+/** Reports the keyspaces that this node does not serve although it must hand their records over. Owned by the event loop, except for {@link #problems}. */
 public final class MissingKeyspaces {
 
     /** A keyspace that only opens or reopens is back sooner. */
@@ -39,11 +36,7 @@ public final class MissingKeyspaces {
         names.forEach(name -> sinceNanos.putIfAbsent(name, environment.now()));
         problems = names.stream()
                 .filter(this::isOverdue)
-                .filter(name -> hasLeftovers.test(name)
-                        || environment
-                                .ring()
-                                .filter(ring -> RingKeyspaces.defines(ring, name) && isOneOfSeveralOwners(ring))
-                                .isPresent())
+                .filter(hasLeftovers)
                 .map(MissingKeyspaces::problem)
                 .toList();
     }
@@ -56,16 +49,10 @@ public final class MissingKeyspaces {
         return problems;
     }
 
-    private boolean isOneOfSeveralOwners(Ring ring) {
-        return (ring.owningMembers() > 1 || Movement.of(ring).isPresent())
-                && Stream.concat(ring.members().stream(), ring.targetMembers().stream())
-                        .anyMatch(member -> member.weight() > 0 && member.node().equals(environment.self()));
-    }
-
     private static Problem problem(String keyspace) {
         return Problem.degraded(
                 "repair",
-                "Streaming, repair and purge of keyspace '" + keyspace + "' wait: " + RingKeyspaces.notServed(keyspace)
-                        + ". If its data is no longer needed, run kv:keyspace-drop.");
+                "The clean-up of keyspace '" + keyspace + "' waits: " + RingKeyspaces.notServed(keyspace)
+                        + ". If kv:keyspaces lists it on no node, run kv:keyspace-create, or kv:keyspace-drop if its data is no longer needed.");
     }
 }

@@ -307,7 +307,7 @@ public final class RangeTransfer {
         return switch (status) {
             case DONE, NOT_ADMITTED, IN_DOUBT, CORRUPT -> Optional.empty();
             case OVERLOADED, HINT_TOO_LARGE -> Optional.of("is overloaded");
-            case UNKNOWN_KEYSPACE -> Optional.of("does not serve the keyspace; configure it on that node");
+            case UNKNOWN_KEYSPACE -> Optional.of("does not serve the keyspace; run kv:doctor on that node");
             case WRONG_EPOCH -> Optional.of("uses an older or different ring");
             case FENCED, FAILED -> Optional.of("cannot read its records; check its log");
         };

@@ -69,9 +69,12 @@ final class QuorumImporter extends Importer {
                 throw TimeWait.refusal();
             }
             checkAge(asOfMillis, node.time().millis());
-            refusalByTtl(keyspace.rules().maxTtl(), record).ifPresent(why -> {
-                throw new LimitExceededException("The key was not applied. " + why, Receipt.none(0));
-            });
+            refusalByTtl(keyspace.rules().maxTtl(), record)
+                    .or(() -> refusalByRaise(
+                            keyspace.rules().maxTtl(), record, node.time().millis()))
+                    .ifPresent(why -> {
+                        throw new LimitExceededException("The key was not applied. " + why, Receipt.none(0));
+                    });
             if (versioning.isRanked(record) && !node.ring().hasRanks()) {
                 throw new LimitExceededException("The key was not applied. " + NEEDS_LEVEL, Receipt.none(0));
             }
@@ -95,7 +98,23 @@ final class QuorumImporter extends Importer {
         }
         Optional<String> refusal =
                 limits().ofJoin(record).or(() -> refusalByTtl(caller.rules().maxTtl(), record.record()));
+        if (refusal.isEmpty() && caller.rules().maxTtl().outlivedMillis() != 0) {
+            // Such a keyspace is not causal, so no record conflicts.
+            return caller.confirmedTime()
+                    .thenApply(now -> refusalByRaise(caller.rules().maxTtl(), record.record(), now.toEpochMilli()));
+        }
         return refusal.isPresent() ? CompletableFuture.completedStage(refusal) : conflictOf(record);
+    }
+
+    private Optional<String> refusalByRaise(MaxTtl maxTtl, byte[] record, long nowMillis) {
+        if (maxTtl.outlivedMillis() == 0
+                || versioning.view(record).siblings().stream()
+                        .allMatch(value -> maxTtl.admits(value.timestamp(), value.expiryMillis(), nowMillis))) {
+            return Optional.empty();
+        }
+        return Optional.of("Its value was written before maxTtlMillis of keyspace '"
+                + caller.settings().name()
+                + "' was raised, and a delete of it may be gone. Import it as an overwrite, or after kv:truncate.");
     }
 
     private Optional<String> refusalByTtl(MaxTtl maxTtl, byte[] record) {

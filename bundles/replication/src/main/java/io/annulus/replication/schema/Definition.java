@@ -1,9 +1,10 @@
 package io.annulus.replication.schema;
 
-import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.ring.Ring;
 import io.annulus.replication.node.context.KeyspaceRules;
+import io.annulus.replication.node.context.MaxTtl;
 import io.annulus.spi.metadata.Definitions;
+import io.annulus.spi.metadata.Generation;
 import io.annulus.spi.metadata.MetadataKey.Family;
 import io.annulus.spi.metadata.TextCodec;
 import io.annulus.spi.ring.AgreedValues;
@@ -11,7 +12,7 @@ import io.annulus.support.config.KeyspaceValues;
 import io.annulus.support.config.Setting;
 import io.annulus.support.config.Values;
 import io.annulus.support.config.keys.KeyspaceKeys;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -23,17 +24,19 @@ import java.util.stream.Collectors;
 /**
  * What the ring has agreed on for one keyspace.
  *
- * <p>The agreed value has the first four components, separated by semicolons. The defaults are {@code key=value} with commas between, or
- * {@code -} if there are none. A fifth part may list the tuned keys, with commas between. During a pause,
- * a second line has its epoch and a third line the next definition.
+ * <p>The agreed value has the components in order, separated by semicolons. Defaults are {@code key=value}, and they and the tuned keys have commas
+ * between. An empty component is {@code -}, or left out if it is one of the last three and nothing follows. During a pause, a second line has its epoch and
+ * a third line the next definition.
  *
  * @param terms in force, except that a topology change overrides N, R and W
  * @param filed what the files said when they were last followed. Only a value that differs from it is an edit, so unchanged files do not
  *     undo a command.
  * @param boundedSince the version bound holds only for records with a later timestamp; 0 if it holds for all
- * @param defaults the other settings by key, for nodes without a file; empty if only nodes with a file serve the keyspace
+ * @param defaults the other settings by key, for nodes without a file; empty until a node supplies them, if an earlier release defined the keyspace
  * @param tuned the keys that have changed since a call created the keyspace, in order; empty if that was not recorded
- * @param pause present while no node may serve the keyspace, so that two definitions are never in use at once
+ * @param filedDefaults the other settings of the files when they were last followed; empty unless a file declared the keyspace
+ * @param raise the last raise of the greatest TTL that kept the data
+ * @param pause present between the two votes of a change. No node may serve the keyspace then, unless it {@link #isRaising}.
  */
 public record Definition(
         KeyspaceSchema terms,
@@ -41,6 +44,8 @@ public record Definition(
         long boundedSince,
         Optional<Map<String, String>> defaults,
         Optional<List<String>> tuned,
+        Optional<Map<String, String>> filedDefaults,
+        Optional<TtlRaise> raise,
         Optional<Pause> pause) {
 
     /** @param epoch of the ring that began it */
@@ -49,17 +54,26 @@ public record Definition(
     static final Family<String, Definition> KEY =
             Definitions.KEYSPACES.as(new TextCodec<>(Definition::parse, Definition::text));
 
-    private static final String NO_DEFAULTS = "-";
-    private static final TextCodec<Map<String, String>> DEFAULTS = TextCodec.TEXT.map(",");
+    private static final String NONE = "-";
+    private static final int LEAST_PARTS = 4;
+    static final TextCodec<Map<String, String>> DEFAULTS = TextCodec.TEXT.map(",");
     private static final TextCodec<List<String>> TUNED = TextCodec.TEXT.list(",");
 
-    /** The definition that a file gives. */
+    /** A definition without the other settings. */
     public static Definition filedAs(KeyspaceSchema terms) {
-        return new Definition(terms, terms, 0, Optional.empty(), Optional.empty(), Optional.empty());
+        return new Definition(
+                terms,
+                terms,
+                0,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
     }
 
     /**
-     * The definition of a keyspace that every node serves.
+     * The definition that a call gives.
      *
      * @throws IllegalArgumentException if the values have errors
      */
@@ -68,6 +82,11 @@ public record Definition(
                 KeyspaceValues.settings(name, values),
                 KeyspaceRules.of(values),
                 values.get(KeyspaceKeys.MERGE).orElse(""));
+        return filedAs(terms).withDefaults(Optional.of(defaultsOf(values)));
+    }
+
+    /** The values of a file that are no terms, and differ from those of an empty file. */
+    public static Map<String, String> defaultsOf(Values values) {
         Map<String, String> defaults = new TreeMap<>();
         for (Setting<?> setting : KeyspaceKeys.FILE.settings()) {
             if (!KeyspaceSchema.KEYS.contains(setting.key())
@@ -75,7 +94,7 @@ public record Definition(
                 defaults.put(setting.key(), values.get(setting).toString().toLowerCase(Locale.ROOT));
             }
         }
-        return new Definition(terms, terms, 0, Optional.of(defaults), Optional.empty(), Optional.empty());
+        return Map.copyOf(defaults);
     }
 
     public static Optional<Definition> of(AgreedValues agreed, String keyspace) {
@@ -86,11 +105,30 @@ public record Definition(
         return KEY.with(agreed, keyspace, this);
     }
 
-    /** The agreed values under which nodes without a file serve the keyspace, with the other settings of a member's file. */
-    public AgreedValues sharedIn(AgreedValues agreed, KeyspaceSettings file, KeyspaceRules rules) {
-        Values values =
-                KeyspaceValues.of(file).with(KeyspaceKeys.DEFAULT_TTL_MILLIS, Long.toString(rules.defaultTtlMillis()));
-        return withDefaults(createdAs(file.name(), values).defaults()).addTo(agreed, file.name());
+    /** Whether it is between the votes that raise its greatest TTL and change no other term. Nodes serve it meanwhile. */
+    public boolean isRaising() {
+        return pause.filter(it -> it.next()
+                        .raise()
+                        .filter(next -> next.epoch() == it.epoch())
+                        .isPresent())
+                .isPresent();
+    }
+
+    /** Whether a file or call asks for a higher greatest TTL. The value from before a command is no such request. */
+    public boolean isRaisedBy(KeyspaceSchema declared) {
+        return declared.raisesMaxTtlOf(terms) && declared.maxTtlMillis() != filed.maxTtlMillis();
+    }
+
+    /** The greatest TTL in force. A raise before the generation began has left no trace in its data. */
+    public MaxTtl maxTtl(Generation generation) {
+        return new MaxTtl(
+                terms.maxTtlMillis(),
+                raise.filter(it -> it.epoch() > generation.epoch())
+                        .map(TtlRaise::outlivedMillis)
+                        .orElse(0L),
+                pause.map(Pause::next)
+                        .filter(next -> next.terms().raisesMaxTtlOf(terms))
+                        .map(next -> next.maxTtl(generation)));
     }
 
     /** The terms with N, R and W as the ring has them. */
@@ -133,24 +171,46 @@ public record Definition(
     }
 
     Definition with(KeyspaceSchema nextTerms, KeyspaceSchema nextFiled) {
-        return new Definition(nextTerms, nextFiled, boundedSince, defaults, tuned, pause);
+        return new Definition(nextTerms, nextFiled, boundedSince, defaults, tuned, filedDefaults, raise, pause);
     }
 
-    Definition withDefaults(Optional<Map<String, String>> other) {
-        return new Definition(terms, filed, boundedSince, other, tuned, pause);
+    public Definition withDefaults(Optional<Map<String, String>> other) {
+        return new Definition(terms, filed, boundedSince, other, tuned, filedDefaults, raise, pause);
     }
 
     Definition withBoundedSince(long timestamp) {
-        return new Definition(terms, filed, timestamp, defaults, tuned, pause);
+        return new Definition(terms, filed, timestamp, defaults, tuned, filedDefaults, raise, pause);
     }
 
     Definition withPause(Optional<Pause> other) {
-        return new Definition(terms, filed, boundedSince, defaults, tuned, other);
+        return new Definition(terms, filed, boundedSince, defaults, tuned, filedDefaults, raise, other);
+    }
+
+    Definition withMaxTtl(long millis) {
+        return with(terms.withMaxTtl(millis), filed);
+    }
+
+    Definition withRaise(TtlRaise last) {
+        return new Definition(terms, filed, boundedSince, defaults, tuned, filedDefaults, Optional.of(last), pause);
+    }
+
+    /** Takes over those of the files' other settings that have changed, so that the rest keep what a command has set. */
+    Definition following(Map<String, String> files) {
+        Map<String, String> before = filedDefaults.orElse(Map.of());
+        Map<String, String> next = new TreeMap<>(defaults.orElse(Map.of()));
+        for (String key : KeyspaceKeys.FILE.keys()) {
+            if (!Objects.equals(before.get(key), files.get(key))) {
+                next.compute(key, (any, old) -> files.get(key));
+            }
+        }
+        return new Definition(terms, filed, boundedSince, Optional.of(next), tuned, Optional.of(files), raise, pause)
+                .tunedFrom(this);
     }
 
     /** Begins to record tuned keys. */
     Definition untuned() {
-        return new Definition(terms, filed, boundedSince, defaults, Optional.of(List.of()), pause);
+        return new Definition(
+                terms, filed, boundedSince, defaults, Optional.of(List.of()), filedDefaults, raise, pause);
     }
 
     /** Records the keys in which it differs from its predecessor. */
@@ -160,7 +220,7 @@ public record Definition(
         Optional<List<String>> keys = tuned.map(known -> now.keySet().stream()
                 .filter(key -> known.contains(key) || !now.get(key).equals(old.get(key)))
                 .toList());
-        return new Definition(terms, filed, boundedSince, defaults, keys, pause);
+        return new Definition(terms, filed, boundedSince, defaults, keys, filedDefaults, raise, pause);
     }
 
     /** All settings of a node without a file, in order of key. */
@@ -172,9 +232,18 @@ public record Definition(
     }
 
     private String text() {
-        String listed = defaults.map(DEFAULTS::encode).orElse(NO_DEFAULTS);
-        return String.join(";", terms.text(), filed.text(), Long.toString(boundedSince), listed)
-                + tuned.map(keys -> ";" + TUNED.encode(keys)).orElse("")
+        List<String> parts = new ArrayList<>(List.of(
+                terms.text(),
+                filed.text(),
+                Long.toString(boundedSince),
+                defaults.map(DEFAULTS::encode).orElse(NONE),
+                tuned.map(TUNED::encode).orElse(NONE),
+                filedDefaults.map(DEFAULTS::encode).orElse(NONE),
+                raise.map(TtlRaise.CODEC::encode).orElse(NONE)));
+        while (parts.size() > LEAST_PARTS && parts.get(parts.size() - 1).equals(NONE)) {
+            parts.remove(parts.size() - 1);
+        }
+        return String.join(";", parts)
                 + pause.map(it -> "\n" + it.epoch() + "\n" + it.next().text()).orElse("");
     }
 
@@ -185,12 +254,18 @@ public record Definition(
                 KeyspaceSchema.parse(parts[0]),
                 KeyspaceSchema.parse(parts[1]),
                 Long.parseLong(parts[2]),
-                Optional.of(parts[3])
-                        .filter(listed -> !listed.equals(NO_DEFAULTS))
-                        .map(DEFAULTS::decode),
-                Arrays.stream(parts).skip(4).findFirst().map(TUNED::decode),
+                part(parts, 3, DEFAULTS),
+                part(parts, 4, TUNED),
+                part(parts, 5, DEFAULTS),
+                part(parts, 6, TtlRaise.CODEC),
                 lines.length == 1
                         ? Optional.empty()
                         : Optional.of(new Pause(Long.parseLong(lines[1]), parse(lines[2]))));
+    }
+
+    private static <T> Optional<T> part(String[] parts, int place, TextCodec<T> codec) {
+        return place < parts.length && !parts[place].equals(NONE)
+                ? Optional.of(codec.decode(parts[place]))
+                : Optional.empty();
     }
 }

@@ -23,7 +23,8 @@ import java.util.function.Function;
 /**
  * Replaces the definition of a keyspace in two votes. The first pauses the keyspace. Once every node has confirmed that, nobody uses the
  * old definition and the tables stay as they are, so the second vote can safely put the new one in force. If a node does not confirm, the
- * second vote restores the old one. Any node can end a pause. Event loop only.
+ * second vote restores the old one. Any node can end a pause. The keyspace is served throughout if only its greatest TTL rises.
+ * Event loop only.
  */
 record DefinitionChanges(NodeContext node) {
 
@@ -53,7 +54,14 @@ record DefinitionChanges(NodeContext node) {
                             objection.ifPresent(why -> {
                                 throw refusal(keyspace, why);
                             });
-                            return Amendment.of(now.withPause(Optional.of(new Pause(ring.epoch() + 1, next)))
+                            boolean staysServed = next.terms().raisesMaxTtlOf(now.terms())
+                                    && next.terms()
+                                            .withoutMaxTtl()
+                                            .equals(now.terms().withoutMaxTtl())
+                                    && isInUse(ring, keyspace, now, answers);
+                            Definition announced =
+                                    staysServed ? next.withRaise(TtlRaise.of(node, ring, keyspace, now)) : next;
+                            return Amendment.of(now.withPause(Optional.of(new Pause(ring.epoch() + 1, announced)))
                                     .addTo(AgreedValues.of(ring), keyspace));
                         },
                         ring -> finish(
@@ -114,7 +122,7 @@ record DefinitionChanges(NodeContext node) {
         return silent;
     }
 
-    private static Optional<String> objection(
+    private Optional<String> objection(
             Ring ring, String keyspace, Definition now, Definition next, Poll.Answers answers) {
         Set<NodeId> silent = silentMembers(ring, answers);
         silent.addAll(answers.missing());
@@ -122,19 +130,24 @@ record DefinitionChanges(NodeContext node) {
             return Optional.of(
                     silent + " did not answer. Start those nodes, or use kv:remove or kv:replace if they are dead");
         }
-        if (next.terms().takesRecordsOf(now.terms())) {
+        if (next.terms().takesRecordsOf(now.terms()) || !isInUse(ring, keyspace, now, answers)) {
             return Optional.empty();
         }
-        boolean isInUse = answers.mayHoldRecords()
-                || Movement.of(ring).isPresent()
-                || !new Links(AgreedValues.of(ring)).of(keyspace).isEmpty();
-        return isInUse
-                ? Optional.of(
-                        "another mode or maxTtlMillis needs an empty keyspace without hints, links or a running job. Use a new keyspace, or export the data, run kv:truncate, and import it after the change")
-                : Optional.empty();
+        if (next.terms().raisesMaxTtlOf(now.terms())) {
+            return TtlRaise.objection(node, ring, keyspace, answers);
+        }
+        return Optional.of(
+                "another mode, or a first or lower maxTtlMillis or none, needs an empty keyspace without hints, links or a running job. Use a new keyspace, or export the data, run kv:truncate, and import it after the change");
     }
 
-    /** Another mode or greatest TTL begins a generation, so that no earlier write is accepted any more. */
+    private static boolean isInUse(Ring ring, String keyspace, Definition now, Poll.Answers answers) {
+        return answers.mayHoldRecords()
+                || now.isRaising()
+                || Movement.of(ring).isPresent()
+                || !new Links(AgreedValues.of(ring)).of(keyspace).isEmpty();
+    }
+
+    /** Another mode or greatest TTL of an empty keyspace begins a generation, so that no earlier write is accepted any more. */
     private AgreedValues switched(Ring ring, String keyspace, Definition paused, Poll.Answers answers) {
         Definition next = paused.pause().orElseThrow().next().tunedFrom(paused);
         int before = paused.terms().maxVersionsBehind();
@@ -143,6 +156,9 @@ record DefinitionChanges(NodeContext node) {
             next = next.withBoundedSince(0);
         } else if (before == 0 || after < before) {
             next = next.withBoundedSince(answers.timestamp());
+        }
+        if (next.terms().raisesMaxTtlOf(paused.terms()) && isInUse(ring, keyspace, paused, answers)) {
+            return next.withRaise(TtlRaise.of(node, ring, keyspace, paused)).addTo(AgreedValues.of(ring), keyspace);
         }
         AgreedValues values = next.addTo(AgreedValues.of(ring), keyspace);
         return next.terms().takesRecordsOf(paused.terms()) ? values : reused(ring, values, keyspace);

@@ -19,7 +19,6 @@ import io.annulus.spi.runtime.Sender;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -48,6 +47,9 @@ public final class DefinitionKeeper {
     /** The first member compares edited files so often, the second half as often, and so on. */
     private static final long COMPARE_MILLIS = 2_000;
 
+    /** Files may differ for good in their other settings, and a client's in anything, so those are compared less often. */
+    private static final int SLOW_COMPARISONS = 5;
+
     /** A starting node delays the adoption for so long while it lacks the file of a stored keyspace. */
     private static final long FILES_MILLIS = 10_000;
 
@@ -63,6 +65,7 @@ public final class DefinitionKeeper {
     private Cancellable timer = () -> {};
     private Work planned = Work.NONE;
     private long plannedEpoch;
+    private long fileNanos;
     private boolean isBusy;
 
     /** Whether a file has changed since the last comparison with the other members began. */
@@ -100,12 +103,7 @@ public final class DefinitionKeeper {
         long epoch = node.ring().epoch();
         node.ring().learnFrom(from.endpoint(), request.ringEpoch());
         String keyspace = request.keyspace();
-        Map<String, String> configured = new TreeMap<>();
-        if (keyspace.isEmpty()) {
-            configured.put(Definitions.RETENTION, RetentionSchedule.PERIODS.encode(retention.configured()));
-            local.configured()
-                    .forEach((name, terms) -> configured.put(Definitions.KEYSPACES.nameOf(name), terms.text()));
-        }
+        Map<String, String> configured = keyspace.isEmpty() ? edits.report() : Map.of();
         boolean isAdopting =
                 keyspace.isEmpty() && Definitions.ADOPTING.isIn(node.ring().agreed());
         Map<String, String> former = isAdopting ? used.texts(local.undefined()) : Map.of();
@@ -133,6 +131,7 @@ public final class DefinitionKeeper {
 
     /** A file of this node has come or changed. */
     public void onFile() {
+        fileNanos = node.now();
         hasNewFile = true;
         planned = isBusy ? planned : Work.NONE;
         look();
@@ -151,7 +150,7 @@ public final class DefinitionKeeper {
     private void look(long leastMillis) {
         Work work = work();
         if (work != Work.ADOPT && work != Work.DEFINE) {
-            problems = mayNotVote() && edits.exist() ? List.of(DefinitionProblems.UNCONFIRMED_COPY) : List.of();
+            problems = mayNotVote() && edits.concernTerms() ? List.of(DefinitionProblems.UNCONFIRMED_COPY) : List.of();
         }
         if (isBusy
                 || work == planned
@@ -176,13 +175,15 @@ public final class DefinitionKeeper {
         if (!Definitions.areAgreed(ring.get())) {
             return Work.ADOPT;
         }
-        if (!RetentionSchedule.KEY.isIn(agreed) || !local.undefined().isEmpty()) {
+        if (!RetentionSchedule.KEY.isIn(agreed)
+                || !local.undefined().isEmpty()
+                || !local.missingDefaults().isEmpty()) {
             return Work.DEFINE;
         }
         if (pausedKeyspace().isPresent()) {
             return Work.END_PAUSE;
         }
-        return rank() < ring.get().members().size() && edits.exist() ? Work.FOLLOW_EDITS : Work.NONE;
+        return edits.exist() ? Work.FOLLOW_EDITS : Work.NONE;
     }
 
     private boolean mayNotVote() {
@@ -197,8 +198,19 @@ public final class DefinitionKeeper {
             // The retention alone waits for the files of a starting node, which saves a vote.
             case DEFINE -> stagger + (local.undefined().isEmpty() ? STAGGER_MILLIS : 0);
             case END_PAUSE -> TimeUnit.NANOSECONDS.toMillis(Poll.PATIENCE_NANOS) + PAUSE_MILLIS + stagger;
-            case FOLLOW_EDITS -> hasNewFile ? 0 : COMPARE_MILLIS * (rank() + 1);
+            case FOLLOW_EDITS -> hasNewFile ? 0 : compareMillis();
         };
+    }
+
+    /** A node that has just got a higher greatest TTL waits for it before it is ready. */
+    private long compareMillis() {
+        boolean raises = edits.raiseMaxTtl();
+        if (raises && node.millisSince(fileNanos) < FILES_MILLIS) {
+            return RETRY_MILLIS;
+        }
+        boolean isMember =
+                rank() < node.ring().current().orElseThrow().members().size();
+        return COMPARE_MILLIS * (rank() + 1) * (raises || isMember && edits.concernTerms() ? 1 : SLOW_COMPARISONS);
     }
 
     /** This node's place among the members; their number if it is none. */
@@ -290,8 +302,17 @@ public final class DefinitionKeeper {
         for (Map.Entry<String, KeyspaceSchema> file : local.undefined().entrySet()) {
             if (values.all().size() < AgreedValues.MOST
                     && Definition.of(values, file.getKey()).isEmpty()) {
-                values = Definition.filedAs(file.getValue()).addTo(values, file.getKey());
+                values = Definition.filedAs(file.getValue())
+                        .following(local.defaultsOf(file.getKey()))
+                        .addTo(values, file.getKey());
             }
+        }
+        for (Map.Entry<String, Map<String, String>> file :
+                local.missingDefaults().entrySet()) {
+            values = known.of(file.getKey())
+                    .orElseThrow()
+                    .following(file.getValue())
+                    .addTo(values, file.getKey());
         }
         return values;
     }

@@ -36,9 +36,13 @@ public final class DefinitionProblems {
             return Optional.empty();
         }
         String outlook = WHEN_ALL_AGREE + " You can also use kv:keyspace-alter or kv:keyspace-set.";
-        if (keys.contains(KeyspaceKeys.MAX_TTL_MILLIS.key())) {
+        if (definition.isRaisedBy(file)) {
+            outlook = TtlRaise.obstacle(ring, keyspace)
+                    .map(why -> "It stays, because " + why + ".")
+                    .orElse("maxTtlMillis rises when all members are up, and this node's time is confirmed.");
+        } else if (keys.contains(KeyspaceKeys.MAX_TTL_MILLIS.key())) {
             outlook =
-                    "maxTtlMillis changes only when all members have the same file, and while the keyspace is empty and has"
+                    "maxTtlMillis is set, lowered or removed only when all members have the same file, and while the keyspace is empty and has"
                             + " no hints or links. Use a new keyspace, or export the data, run kv:truncate, and import it after the change.";
         }
         if (!file.mode().equals(inForce.mode())) {

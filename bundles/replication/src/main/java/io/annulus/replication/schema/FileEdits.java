@@ -3,21 +3,27 @@ package io.annulus.replication.schema;
 import io.annulus.api.ring.KeyspaceQuorum;
 import io.annulus.api.ring.Ring;
 import io.annulus.replication.node.context.NodeContext;
+import io.annulus.spi.message.DefinitionsReply;
 import io.annulus.spi.metadata.Definitions;
 import io.annulus.spi.ring.AgreedValues;
 import io.annulus.spi.ring.Amendment;
 import io.annulus.spi.ring.Movement;
 import io.annulus.spi.runtime.Completion;
 import io.annulus.spi.text.EscapedLog;
+import io.annulus.support.config.keys.KeyspaceKeys;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Has the ring follow the edits of this node's files that the files of all other members have too. Event loop only. */
+/**
+ * Has the ring follow the edits of this node's files that the files of all other members have too. A higher greatest TTL needs no other file. Event loop only.
+ */
 record FileEdits(
         NodeContext node,
         LocalKeyspaces local,
@@ -27,8 +33,56 @@ record FileEdits(
 
     private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(FileEdits.class));
 
+    /** Precedes a keyspace's name in a {@link #report}, for the other settings of its file. */
+    private static final String DEFAULTS = "defaults/";
+
+    /** Stands for the terms of a node that has never had the file. One that has had it may only be waiting for its bundle. */
+    private static final String ABSTAINS = "-";
+
+    /** What this node tells the others of its files. */
+    Map<String, String> report() {
+        Map<String, String> texts = new TreeMap<>();
+        texts.put(Definitions.RETENTION, RetentionSchedule.PERIODS.encode(retention.configured()));
+        known.all().forEach((name, definition) -> {
+            if (definition.filedDefaults().isPresent() && local.isOfTheRing(name)) {
+                texts.put(Definitions.KEYSPACES.nameOf(name), ABSTAINS);
+            }
+        });
+        local.configured().forEach((name, terms) -> {
+            texts.put(Definitions.KEYSPACES.nameOf(name), terms.text());
+            texts.put(DEFAULTS + name, Definition.DEFAULTS.encode(local.defaultsOf(name)));
+        });
+        return texts;
+    }
+
     boolean exist() {
+        return concernTerms() || !editedDefaults().isEmpty();
+    }
+
+    boolean concernTerms() {
         return retention.isEdited() || !edited().isEmpty();
+    }
+
+    boolean raiseMaxTtl() {
+        return edited().entrySet().stream().anyMatch(this::raises);
+    }
+
+    private boolean raises(Map.Entry<String, KeyspaceSchema> file) {
+        return known.of(file.getKey())
+                .filter(now -> now.isRaisedBy(file.getValue()))
+                .isPresent();
+    }
+
+    /** The keyspaces from files whose other settings differ in this node's file. */
+    private List<String> editedDefaults() {
+        return local.configured().entrySet().stream()
+                .filter(file -> known.of(file.getKey())
+                        .filter(now -> now.terms().mode().equals(file.getValue().mode()))
+                        .flatMap(Definition::filedDefaults)
+                        .filter(filed -> !filed.equals(local.defaultsOf(file.getKey())))
+                        .isPresent())
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     private Map<String, KeyspaceSchema> edited() {
@@ -42,14 +96,33 @@ record FileEdits(
 
     /** @param ended runs when nothing more can be done for now */
     void follow(Runnable ended) {
+        raiseEach(edited().entrySet().stream().filter(this::raises).toList().iterator(), () -> compare(ended));
+    }
+
+    private void raiseEach(Iterator<Map.Entry<String, KeyspaceSchema>> files, Runnable ended) {
+        if (!files.hasNext()) {
+            ended.run();
+            return;
+        }
+        Map.Entry<String, KeyspaceSchema> file = files.next();
+        Runnable others = () -> node.loop().execute(() -> raiseEach(files, ended));
+        if (raises(file)) {
+            Definition now = known.of(file.getKey()).orElseThrow();
+            changes.replace(
+                    file.getKey(),
+                    now,
+                    now.withMaxTtl(file.getValue().maxTtlMillis()),
+                    Completion.of(behind -> others.run(), then(others)::onFailure));
+        } else {
+            others.run();
+        }
+    }
+
+    private void compare(Runnable ended) {
         Poll.start(node, "", any -> true, answers -> {
             Map<String, KeyspaceSchema> common = edited();
-            common.entrySet()
-                    .removeIf(file -> !isCommon(
-                            answers,
-                            Definitions.KEYSPACES.nameOf(file.getKey()),
-                            file.getValue().text()));
-            Runnable keyspaces = () -> followEach(common.entrySet().iterator(), ended);
+            common.entrySet().removeIf(file -> !isDeclaredAlike(answers, file.getKey(), file.getValue()));
+            Runnable keyspaces = () -> followEach(common.entrySet().iterator(), () -> followDefaults(answers, ended));
             if (retention.isEdited()
                     && node.time().isConfirmed()
                     && isCommon(
@@ -61,11 +134,77 @@ record FileEdits(
         });
     }
 
+    /** Members may abstain if files declared the keyspace, and the edit does not need it to be empty. */
+    private boolean isDeclaredAlike(Poll.Answers answers, String keyspace, KeyspaceSchema file) {
+        String name = Definitions.KEYSPACES.nameOf(keyspace);
+        Definition now = known.of(keyspace).orElseThrow();
+        List<String> alike = List.of(file.text(), ABSTAINS);
+        return isCommon(answers, name, file.text())
+                || now.filedDefaults().isPresent()
+                        && withoutQuorum(now, keyspace, file).terms().takesRecordsOf(now.terms())
+                        && allMembers(answers, reply -> reply.configured().containsKey(name))
+                        && answers.all().stream()
+                                .allMatch(reply ->
+                                        alike.contains(reply.configured().getOrDefault(name, ABSTAINS)));
+    }
+
     private boolean isCommon(Poll.Answers answers, String name, String text) {
+        return allMembers(answers, reply -> text.equals(reply.configured().get(name)));
+    }
+
+    private boolean allMembers(Poll.Answers answers, Predicate<DefinitionsReply> condition) {
         return node.ring().current().orElseThrow().members().stream()
                 .allMatch(member -> Optional.ofNullable(answers.byNode().get(member.node()))
-                        .filter(reply -> text.equals(reply.configured().get(name)))
+                        .filter(condition)
                         .isPresent());
+    }
+
+    /** These need no pause, because the files of two nodes may differ in them anyway. */
+    private void followDefaults(Poll.Answers answers, Runnable ended) {
+        if (withDefaults(node.ring().agreed(), answers).isEmpty()) {
+            ended.run();
+        } else {
+            changes.vote(
+                    ring -> Amendment.of(withDefaults(AgreedValues.of(ring), answers)
+                            .orElseThrow(() -> new IllegalStateException("Another node was first."))),
+                    ring -> ended.run(),
+                    then(ended));
+        }
+    }
+
+    /** Empty if nothing is to be followed. */
+    private Optional<AgreedValues> withDefaults(AgreedValues agreed, Poll.Answers answers) {
+        AgreedValues values = agreed;
+        for (String keyspace : allMembers(answers, any -> true) ? editedDefaults() : List.<String>of()) {
+            Optional<Definition> now =
+                    Definition.of(agreed, keyspace).filter(it -> it.pause().isEmpty());
+            Optional<Map<String, String>> filed = now.flatMap(Definition::filedDefaults);
+            Optional<Map<String, String>> common = filed.map(before -> commonDefaults(answers, keyspace, before));
+            if (!common.equals(filed)) {
+                values = now.orElseThrow().following(common.orElseThrow()).addTo(values, keyspace);
+            }
+        }
+        return values == agreed ? Optional.empty() : Optional.of(values);
+    }
+
+    /** The filed values, with each edit that all files have. A node of the last release does not report its own, and so agrees with none. */
+    private Map<String, String> commonDefaults(Poll.Answers answers, String keyspace, Map<String, String> filed) {
+        List<Map<String, String>> files = answers.all().stream()
+                .map(DefinitionsReply::configured)
+                .filter(texts -> !texts.getOrDefault(Definitions.KEYSPACES.nameOf(keyspace), ABSTAINS)
+                        .equals(ABSTAINS))
+                .map(texts -> Optional.ofNullable(texts.get(DEFAULTS + keyspace))
+                        .map(Definition.DEFAULTS::decode)
+                        .orElse(filed))
+                .toList();
+        Map<String, String> own = local.defaultsOf(keyspace);
+        Map<String, String> common = new TreeMap<>(filed);
+        for (String key : KeyspaceKeys.FILE.keys()) {
+            if (files.stream().allMatch(file -> Objects.equals(file.get(key), own.get(key)))) {
+                common.compute(key, (any, old) -> own.get(key));
+            }
+        }
+        return common;
     }
 
     private Amendment withRetention(Ring ring) {

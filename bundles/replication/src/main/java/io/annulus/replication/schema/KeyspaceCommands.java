@@ -61,7 +61,7 @@ public final class KeyspaceCommands {
                 MOST_LOOKS,
                 () -> changes.vote(
                         ring -> created(ring, keyspace, wanted),
-                        ring -> changes.confirm(ring, keyspace, completion),
+                        ring -> new RequestedRaise(changes, keyspace, wanted, completion).start(ring),
                         completion));
     }
 
@@ -134,7 +134,7 @@ public final class KeyspaceCommands {
         if (hasOthers && now.defaults().isEmpty()) {
             throw DefinitionChanges.refusal(
                     keyspace,
-                    "only merge, feed, maxVersionsBehind and maxTtlMillis can be set here, because the other settings come from each node's file");
+                    "only merge, feed, maxVersionsBehind and maxTtlMillis can be set here, because the cluster does not know its other settings yet. Give one node its file, or run kv:keyspace-create");
         }
         Values inForce = Definition.with(
                 now.defaultValues(keyspace), now.inForce(ring, keyspace).byKey());

@@ -141,7 +141,16 @@ public record KeyspaceSchema(
     }
 
     public KeyspaceSchema withoutMaxTtl() {
-        return new KeyspaceSchema(mode, copies, reads, writes, merge, hasFeed, maxVersionsBehind, 0);
+        return withMaxTtl(0);
+    }
+
+    KeyspaceSchema withMaxTtl(long millis) {
+        return new KeyspaceSchema(mode, copies, reads, writes, merge, hasFeed, maxVersionsBehind, millis);
+    }
+
+    /** Whether both have the same mode and a greatest TTL, and this one's is higher. */
+    boolean raisesMaxTtlOf(KeyspaceSchema other) {
+        return mode.equals(other.mode) && other.maxTtlMillis != 0 && maxTtlMillis > other.maxTtlMillis;
     }
 
     /** Whether records that were written under other terms are valid under these. */

@@ -1,5 +1,6 @@
 package io.annulus.replication.schema;
 
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.Consumer;
@@ -12,6 +13,15 @@ public interface LocalKeyspaces {
 
     /** The terms that this node proposes for those of its keyspaces that the ring does not define. */
     SortedMap<String, KeyspaceSchema> undefined();
+
+    /** The {@linkplain Definition#defaultsOf other settings} of a keyspace that is {@link #configured}. */
+    Map<String, String> defaultsOf(String keyspace);
+
+    /** The other settings that this node proposes for the definitions that have none. */
+    SortedMap<String, Map<String, String>> missingDefaults();
+
+    /** Whether this node serves a keyspace and has never had a file for it. */
+    boolean isOfTheRing(String keyspace);
 
     /** The keyspaces that this data directory has ever held. */
     Set<String> stored();

@@ -4,6 +4,8 @@ import io.annulus.api.ring.Ring;
 import io.annulus.support.config.keys.KeyspaceKeys;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
@@ -13,7 +15,7 @@ import java.util.stream.Collectors;
 record RepeatedCreation(Ring ring, String keyspace, Definition existing) {
 
     /**
-     * The definition from now on. A keyspace that files have defined alike is served by every node afterwards.
+     * The definition from now on. It lacks a higher greatest TTL, which is left to {@link RequestedRaise}.
      *
      * @throws IllegalStateException if the wanted definition conflicts with the existing one
      */
@@ -23,7 +25,7 @@ record RepeatedCreation(Ring ring, String keyspace, Definition existing) {
         String conflicts = wanted.byKey().entrySet().stream()
                 .filter(setting -> !setting.getValue().equals(inForce.get(setting.getKey())))
                 .map(Map.Entry::getKey)
-                .filter(key -> !mayBeTuned(key))
+                .filter(key -> !mayBeTuned(key) && !belongsToRaise(key, wanted))
                 .map(key -> key + " = " + (inForce.get(key).isEmpty() ? "(none)" : inForce.get(key)))
                 .collect(Collectors.joining(", "));
         if (!conflicts.isEmpty()) {
@@ -31,13 +33,28 @@ record RepeatedCreation(Ring ring, String keyspace, Definition existing) {
                     + ". Nothing was changed. Repeat the call with those settings, or use another name."
                     + " kv:keyspace-alter and kv:keyspace-set change all settings but the mode.");
         }
-        if (existing.defaults().isPresent()) {
+        boolean isFirstCall =
+                existing.tuned().isEmpty() && existing.filedDefaults().isPresent();
+        if (existing.defaults().isPresent() && (!isFirstCall || existing.pause().isPresent())) {
             return existing;
         }
         if (existing.pause().isPresent()) {
             throw DefinitionChanges.refusal(keyspace, "another change of it is running. Retry");
         }
-        return existing.withDefaults(wanted.defaults()).untuned();
+        // What the call leaves out stays as the files have declared it.
+        Map<String, String> defaults = new TreeMap<>(existing.defaults().orElse(Map.of()));
+        defaults.putAll(wanted.defaults().orElseThrow());
+        return existing.withDefaults(Optional.of(defaults))
+                .untuned()
+                .tunedFrom(existing.withDefaults(wanted.defaults()));
+    }
+
+    /** Whether the call asks for a raise, or comes from an instance that predates one. */
+    private boolean belongsToRaise(String key, Definition wanted) {
+        boolean predates = existing.raise().isPresent() && existing.terms().raisesMaxTtlOf(wanted.terms());
+        return (predates || existing.isRaisedBy(wanted.terms()))
+                && List.of(KeyspaceKeys.MAX_TTL_MILLIS.key(), KeyspaceKeys.DEFAULT_TTL_MILLIS.key())
+                        .contains(key);
     }
 
     private boolean mayBeTuned(String key) {

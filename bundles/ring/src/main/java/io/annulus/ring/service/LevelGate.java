@@ -19,7 +19,6 @@ import io.annulus.spi.text.EscapedLog;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -202,11 +201,6 @@ public final class LevelGate implements RingService {
     @Override
     public Cancellable foundWith(Supplier<AgreedValues> values) {
         return formation.foundWith(values);
-    }
-
-    @Override
-    public Cancellable shareWith(BiFunction<AgreedValues, String, AgreedValues> sharing) {
-        return formation.shareWith(sharing);
     }
 
     @Override

@@ -47,7 +47,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -106,7 +105,7 @@ public final class RingFormation {
     private Supplier<Optional<String>> voting = Optional::empty;
 
     private Supplier<AgreedValues> founding = () -> AgreedValues.NONE;
-    private Optional<BiFunction<AgreedValues, String, AgreedValues>> sharing = Optional.empty();
+
     private Cancellable timer = () -> {};
 
     /** Written by the loop, read by any thread that takes a snapshot. */
@@ -196,18 +195,6 @@ public final class RingFormation {
     /** Whether this node is the sole owner on a copied directory, which its own vote would declare the latest. */
     public boolean isUnconfirmedSoleOwner(EvenRing used) {
         return votesOnlyOnRequest() && used.owningMembers() == 1;
-    }
-
-    Cancellable shareWith(BiFunction<AgreedValues, String, AgreedValues> function) {
-        sharing = Optional.of(function);
-        return () -> sharing = Optional.empty();
-    }
-
-    /** The values under which every node serves a keyspace. */
-    public AgreedValues shared(AgreedValues values, String keyspace) {
-        return sharing.orElseThrow(
-                        () -> new IllegalStateException(settings.node() + " serves no keyspaces. Run kv:doctor there."))
-                .apply(values, keyspace);
     }
 
     /** Tells a node this node's epoch. Whichever of the two has the older ring gets the other's. */

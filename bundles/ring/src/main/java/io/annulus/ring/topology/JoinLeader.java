@@ -3,7 +3,6 @@ package io.annulus.ring.topology;
 import io.annulus.api.admin.Problem;
 import io.annulus.api.cluster.MemberStatus;
 import io.annulus.api.cluster.MemberView;
-import io.annulus.api.ring.KeyspaceQuorum;
 import io.annulus.api.ring.RingChange;
 import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.RingState;
@@ -18,7 +17,6 @@ import io.annulus.spi.message.Joining;
 import io.annulus.spi.message.Verb;
 import io.annulus.spi.metadata.Disposables;
 import io.annulus.spi.metadata.Leavers;
-import io.annulus.spi.ring.AgreedValues;
 import io.annulus.spi.runtime.Cancellable;
 import io.annulus.spi.runtime.Completion;
 import io.annulus.spi.runtime.Sender;
@@ -28,9 +26,7 @@ import io.annulus.support.peer.Peers;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -221,48 +217,7 @@ public final class JoinLeader {
             throw new IllegalStateException(
                     "No majority of the members has reported its keyspaces. Start those that kv:status shows as down.");
         }
-        return RingSteps.committed(latest.with(withKeyspacesShared(ring, nodes)), joins);
-    }
-
-    /** A job stalls on a keyspace that either the old or the new owners do not serve. */
-    private AgreedValues withKeyspacesShared(EvenRing ring, List<RingMember> nodes) {
-        RingValue value = ring.value();
-        Set<String> own = servedBy(value, value.layout().member(peers.self()).orElseThrow());
-        List<Set<String>> theirs =
-                nodes.stream().map(node -> servedBy(value, node)).toList();
-        Set<String> ofOwners = new TreeSet<>();
-        Progress.concerned(value).forEach(owner -> ofOwners.addAll(servedBy(value, owner)));
-        Set<String> partial = new TreeSet<>();
-        theirs.forEach(partial::addAll);
-        for (KeyspaceQuorum quorum : mover.keyspaces(ring)) {
-            String name = quorum.keyspace();
-            if (ofOwners.contains(name) && theirs.stream().allMatch(served -> served.contains(name))) {
-                partial.remove(name);
-            } else if (own.contains(name)) {
-                partial.add(name);
-            } else if (ofOwners.contains(name) || !partial.contains(name)) {
-                throw new IllegalStateException(whyNotServed(name));
-            }
-        }
-        AgreedValues values = value.agreed();
-        for (String name : partial) {
-            values = formation.shared(values, name);
-        }
-        return values;
-    }
-
-    private String whyNotServed(String keyspace) {
-        return formation.standing() == RingState.Standing.AMNESIAC
-                ? peers.self() + " is amnesiac, and must be readmitted first. Run kv:status there."
-                : "Members hold keyspace '" + keyspace + "', but " + peers.self()
-                        + " does not serve it. Give every member its file, or run kv:keyspace-create or kv:keyspace-drop.";
-    }
-
-    private Set<String> servedBy(RingValue ring, RingMember node) {
-        return mover.reportOf(ring, node).stream()
-                .flatMap(report -> report.complete().stream())
-                .map(KeyspaceQuorum::keyspace)
-                .collect(Collectors.toSet());
+        return RingSteps.committed(latest, joins);
     }
 
     private void fail(String why) {

@@ -150,8 +150,7 @@ final class Progress {
                             names(reply.get().lacking(), keyspace)
                                             || names(reply.get().complete(), keyspace)
                                     ? node + " is streaming '" + keyspace + "'" + problem(reply.get())
-                                    : node + " does not serve '" + keyspace + "'; add annulus.keyspace-" + keyspace
-                                            + ".cfg to that node");
+                                    : node + " does not serve '" + keyspace + "'; run kv:doctor on that node");
                 }
             }
         });

@@ -126,7 +126,7 @@ public class ConsumerIT {
     }
 
     @Test
-    public void keyspaceOfABundleComesAndGoesAndItsDataStays() throws Exception {
+    public void keyspaceOfABundleOutlastsIt() throws Exception {
         byte[] key = "1".getBytes(UTF_8);
         String settings = "\"mode\": \"last-write-wins\", \"timeoutMillis\": 7000, \"sloppy\": false";
         Bundle shop = install("shop", settings);
@@ -136,7 +136,7 @@ public class ConsumerIT {
         assertTrue(awaitOrders("annulus.keyspace-orders.cfg", 8_000).settings().sloppy());
         shop.uninstall();
         Files.delete(FILE);
-        within(60, () -> annulus.keyspace("orders").isEmpty());
+        within(60, () -> "the ring".equals(annulus.keyspaceSources().get("orders")));
 
         shop = install("shop", settings);
         Keyspace again = awaitOrders("bundle shop 1.0.0", 7_000);

@@ -52,7 +52,9 @@ final class ExpiringClients implements Workload {
                     int number = stage.random.nextInt(KEYS);
                     Key key = new Key(call.space(), "expiring" + number);
                     long limit = GreatestTtls.millisOf(stage.plan, call.space());
-                    long lasting = limit == 0 ? LASTING_MILLIS : limit;
+                    long highest = GreatestTtls.highestMillisOf(stage.plan, call.space());
+                    // After a raise, a value may outlive the record that replaces it.
+                    long lasting = limit == 0 ? LASTING_MILLIS : highest > limit && stage.oneIn(2) ? highest : limit;
                     long ttlMillis = number % 2 == 0 ? lasting : stage.random.between(1, 8_000);
                     if (call.mayWrite() && stage.oneIn(4)) {
                         update(call, key, ttlMillis);

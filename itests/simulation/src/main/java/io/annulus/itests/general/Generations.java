@@ -58,7 +58,7 @@ final class Generations {
         return isDropped;
     }
 
-    /** Afterwards, only the nodes with its file serve the keyspace. */
+    /** Afterwards, a file defines the keyspace again. */
     void dropAndReuse(Region region, Space space) {
         at(region, "drops " + space, annulus -> drop(annulus, space.keyspace));
         at(region, "reuses " + space, annulus -> annulus.reuseKeyspace(space.keyspace));

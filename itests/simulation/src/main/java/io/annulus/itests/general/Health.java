@@ -81,22 +81,17 @@ final class Health {
                             && node.startFailure().isEmpty()
                             && mustServe(node, space);
                 },
-                problem("definition", name).or(problem("repair", "does not serve keyspace " + name)));
+                problem("definition", name));
     }
 
-    /** A node without the keyspace's file is missed only if it shares arcs with others. */
+    /** Only a keyspace that the ring does not define needs a file. */
     private boolean mustServe(SimulatedAnnulus node, Space space) {
         Ring ring = Region.ringOf(node);
         boolean hasFile = stage.regions.stream()
                 .noneMatch(region ->
                         region.missingFiles.getOrDefault(node, List.of()).contains(space));
         return !Generation.of(AgreedValues.of(ring), space.keyspace).isDropped()
-                && (hasFile
-                        || RingKeyspaces.defines(ring, space.keyspace)
-                                && ring.owningMembers() > 1
-                                && ring.members().stream()
-                                        .anyMatch(member ->
-                                                member.node().equals(Region.idOf(node)) && member.weight() > 0));
+                && (hasFile || RingKeyspaces.defines(ring, space.keyspace));
     }
 
     /** A link that was added again between two looks has a new failure, whose grace begins again. */

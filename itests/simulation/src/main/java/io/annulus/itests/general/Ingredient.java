@@ -73,7 +73,7 @@ public enum Ingredient {
     EXPIRY(Kind.FEATURE, 30),
     /** Nodes start with a wrong clock, cut off or among the others. */
     WRONG_BOOT(Kind.ACTION, 15, EXPIRY),
-    /** The file or bundle of a keyspace is away on some or all nodes, until a later step brings it back. */
+    /** The file or bundle of a keyspace is away on some or all nodes, or one node has a further one for a moment. */
     KEYSPACE_AWAY(Kind.ACTION, 15),
     /** The operator changes any setting of a keyspace with {@code kv:keyspace-set}. */
     KEYSPACE_SET(Kind.ACTION, 15),
@@ -84,7 +84,7 @@ public enum Ingredient {
 
     BATCHES(Kind.FEATURE, 25),
     FIRST_OWNERS(Kind.FEATURE, 15, CAUSAL),
-    /** A keyspace whose siblings a registered function merges. */
+    /** A keyspace whose siblings a function merges, which some nodes lack. */
     MERGE_FUNCTION(Kind.FEATURE, 15),
     /** Fallbacks, demands on racks and syncs, bounded and conditional reads, and calls without options. */
     RARE_OPTIONS(Kind.FEATURE, 20),
@@ -98,7 +98,7 @@ public enum Ingredient {
     ROUND_TRIP(Kind.ACTION, 10),
     /** Some or all disks fill to their reserve. Data is deleted, truncated or dropped, or the disks stay full during later steps. */
     FILLING_DISKS(Kind.ACTION, 15),
-    /** The keyspaces without siblings have a greatest TTL, and the clients rest until their keys are dropped. */
+    /** The keyspaces without siblings have a greatest TTL, which may be raised, and the clients rest until their keys are dropped. */
     GREATEST_TTL(Kind.ACTION, 2, LAST_WRITE_WINS, LINEARIZABLE, EXPIRY),
     /** In the end the first ring becomes disposable, and its nodes are replaced, killed and scaled during faults. */
     REDEPLOY(Kind.FEATURE, 5),

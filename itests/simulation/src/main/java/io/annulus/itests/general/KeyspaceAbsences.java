@@ -4,6 +4,7 @@ import io.annulus.api.ReadOptions;
 import io.annulus.api.ring.KeyspaceQuorum;
 import io.annulus.api.ring.RingChange;
 import io.annulus.spi.ring.Movement;
+import io.annulus.spi.ring.RingKeyspaces;
 import io.annulus.testkit.wiring.SimulatedAnnulus;
 import java.time.Duration;
 import java.util.HashSet;
@@ -14,9 +15,14 @@ import java.util.TreeMap;
 
 /**
  * Takes the file of a keyspace away from some or all nodes, as when its bundle is not installed, and starts work on its data. The file comes back at
- * the end of the step, or when the operator next restarts the node, so that other steps meet the absence too.
+ * the end of the step, or when the operator next restarts the node, so that other steps meet the absence too. One node may also declare a further
+ * keyspace for a moment, as in a rollout that fails. That file never comes back, and no job may wait for it.
  */
 final class KeyspaceAbsences implements Procedure {
+
+    private static final String ROLLED_OUT = "rolled";
+    private static final Map<String, String> DECLARED = Map.of(
+            "mode", "last-write-wins", "sloppy", "false", "maxValueBytes", "4096", "defaultTtlMillis", "3600000");
 
     private final Stage stage;
     private final Clients clients;
@@ -37,6 +43,10 @@ final class KeyspaceAbsences implements Procedure {
     public boolean step(Region region) {
         Space space = stage.anyOf(stage.spaces);
         bringBackAndRead(region);
+        // A ring from before definitions would forget a keyspace that has no file.
+        if (!stage.plan.has(Ingredient.UPGRADE) && stage.oneIn(2)) {
+            stage.oneOf(region.present()).ifPresent(node -> rollOutAndBack(region, node));
+        }
         if (stage.oneIn(2)) {
             recreate(region, space);
             if (!stage.oneIn(3)) {
@@ -65,6 +75,7 @@ final class KeyspaceAbsences implements Procedure {
 
     @Override
     public void tidyUp(Region region) {
+        checkRolledOut(region);
         for (SimulatedAnnulus node : region.nodes) {
             if (node.node().isRunning() && region.absent.filter(node::equals).isEmpty() && lacking.remove(node)) {
                 stage.note("OPERATOR restarts " + node.node() + " with all files");
@@ -78,7 +89,6 @@ final class KeyspaceAbsences implements Procedure {
         if (node.node().isRunning()) {
             stage.note("OPERATOR restarts " + node.node() + " without the file of " + space);
             lacking.add(node);
-            // A clean stop would wait for hints that the nodes without the file do not take.
             node.node().kill();
             Map<String, String> all = new TreeMap<>(region.settings.keys);
             region.settings.keys.keySet().removeIf(key -> key.startsWith(space.setting("")));
@@ -86,6 +96,30 @@ final class KeyspaceAbsences implements Procedure {
             region.settings.keys.putAll(all);
             stage.poll(node::serves, Duration.ofSeconds(8));
         }
+    }
+
+    private void rollOutAndBack(Region region, SimulatedAnnulus node) {
+        stage.note("OPERATOR restarts " + node.node() + " with the file of " + ROLLED_OUT + ", and then without it");
+        Map<String, String> file = new TreeMap<>();
+        DECLARED.forEach((key, value) -> file.put("annulus.keyspace-" + ROLLED_OUT + "/" + key, value));
+        region.settings.keys.putAll(file);
+        nodes.restart(region, List.of(node));
+        region.settings.keys.keySet().removeAll(file.keySet());
+        nodes.restart(region, List.of(node));
+        checkRolledOut(region);
+    }
+
+    private void checkRolledOut(Region region) {
+        region.serving()
+                .filter(node -> RingKeyspaces.defines(Region.ringOf(node), ROLLED_OUT))
+                .forEach(node -> {
+                    Map<String, String> inForce = node.keyspace(ROLLED_OUT)
+                            .map(keyspace -> keyspace.records().configuration())
+                            .orElse(Map.of());
+                    if (!inForce.entrySet().containsAll(DECLARED.entrySet())) {
+                        stage.violation("tuning", DECLARED + " was declared, but " + node.node() + " uses " + inForce);
+                    }
+                });
     }
 
     /** With more replicas, those that stay would hide what a job in a small ring leaves behind. */

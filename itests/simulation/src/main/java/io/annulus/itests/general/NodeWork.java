@@ -136,6 +136,12 @@ final class NodeWork {
         return region.nodes.stream().anyMatch(node -> misfiled.get(node) == space);
     }
 
+    /** Changes a key in the files of all nodes. Each reads it at its next start. */
+    void editLater(Region region, String key, String value) {
+        region.settings.keys.put(key, value);
+        unedited.addAll(region.nodes);
+    }
+
     private boolean distribute(Region region) {
         Settings settings = region.settings;
         stage.note("OPERATOR edits the files of " + region + ": " + settings.keys + ", " + settings.tombstones);

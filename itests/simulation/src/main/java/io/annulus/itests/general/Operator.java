@@ -48,7 +48,7 @@ final class Operator {
         inPlace = new InPlaceRestores(stage, clients, linking, nodes, weather, scheduled);
         clones = new Clones(stage, scheduled);
         duringLeaps = new SimulatedRandom(stage.plan.seed()).fork("leaps");
-        procedures.put(Ingredient.GREATEST_TTL, new GreatestTtls(stage, clients, weather));
+        procedures.put(Ingredient.GREATEST_TTL, new GreatestTtls(stage, clients, nodes, weather));
         procedures.put(Ingredient.WRONG_BOOT, new WrongBoots(stage, clients, nodes, this::leap));
         procedures.put(Ingredient.ROUND_TRIP, new RoundTrips(stage));
         procedures.put(Ingredient.CHORES, new Chores(stage));

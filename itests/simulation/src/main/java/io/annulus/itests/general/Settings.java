@@ -1,6 +1,7 @@
 package io.annulus.itests.general;
 
 import io.annulus.api.DiscardedWrite;
+import io.annulus.api.type.MergeFunction;
 import io.annulus.repair.RepairConfig;
 import io.annulus.replication.TombstoneConfig;
 import io.annulus.simulator.SimulatedNode;
@@ -56,6 +57,9 @@ final class Settings implements Seams {
         for (Space space : stage.spaces) {
             keys.put(space.setting("mode"), space.mode);
             keys.put(space.setting("maxTtlMillis"), Long.toString(GreatestTtls.millisOf(stage.plan, space)));
+            if (GreatestTtls.highestMillisOf(stage.plan, space) > GreatestTtls.millisOf(stage.plan, space)) {
+                keys.put(space.setting("defaultTtlMillis"), Long.toString(GreatestTtls.millisOf(stage.plan, space)));
+            }
             keys.put(space.setting("copies"), Integer.toString(copies));
             keys.put(space.setting("feed"), Boolean.toString(stage.plan.has(Ingredient.FEEDS)));
         }
@@ -82,18 +86,23 @@ final class Settings implements Seams {
     Wiring wiring(SimulatedNode node) {
         Map<String, String> own = new TreeMap<>(keys);
         own.put("join", automatic.contains(node) ? "auto" : "manual");
-        return wiring(own);
+        boolean lacksFunction = new SimulatedRandom(stage.plan.seed())
+                        .fork("merge function of " + node.settings().node())
+                        .nextInt(4)
+                == 0;
+        return wiring(own, lacksFunction ? List.of() : List.of(new Union()));
     }
 
     Wiring wiring(Map<String, String> keys) {
+        return wiring(keys, List.of(new Union()));
+    }
+
+    private Wiring wiring(Map<String, String> keys, List<MergeFunction> functions) {
         Configuration configuration = Configuration.EMPTY;
         for (Map.Entry<String, String> key : keys.entrySet()) {
             configuration = configuration.with(key.getKey(), key.getValue());
         }
-        return new Wiring(
-                configuration,
-                List.of(new Union()),
-                stage.ranks.areHeard() ? List.of(this::checkDiscarded) : List.of());
+        return new Wiring(configuration, functions, stage.ranks.areHeard() ? List.of(this::checkDiscarded) : List.of());
     }
 
     private void checkDiscarded(DiscardedWrite write) {

@@ -78,16 +78,14 @@ class BackupScenariosTest {
     }
 
     @Test
-    void aKeyspaceThatTheRunnerLacksFailsItsBackupAndAnotherNodeTakesOver() {
+    void aRunnerBacksUpAKeyspaceWhoseFileItLacks() {
         start(3, 10);
         cluster.at(1).configure(List.of(KeyspaceSettings.of("other", KeyspaceMode.CAUSAL, 3)), Upkeep.USUAL);
         cluster.await(cluster.annulus(2).createKeyspace(KeyspaceSettings.of("other", KeyspaceMode.CAUSAL, 3)));
         backups.restart(1);
-        backups.services.command(cluster.at(1), () -> backups.service(1).create(BackupNodes.VIRTUAL));
 
-        backups.until(() -> backups.problem(3).contains("does not serve keyspace 'default'"));
-        assertTrue(backups.service(3).status().failure().isPresent());
-        backups.until(() -> backups.problem(3).isEmpty());
+        assertTrue(backups.create(1).backup().orElseThrow().keys().containsKey("default"));
+        assertEquals("", backups.problem(3));
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.annulus.api.Keyspace;
 import io.annulus.api.WriteOptions;
 import io.annulus.api.admin.KeyspaceRange;
 import io.annulus.api.admin.Problem;
@@ -24,11 +25,10 @@ import io.annulus.versioning.RecordVersioning;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -44,6 +44,7 @@ class ExcusesTest {
     private static final int KEYS = 24;
 
     private final List<NodeRuntime> runtimes = new ArrayList<>();
+    private final Set<SimulatedNode> lackingLatest = new HashSet<>();
     private final Stage stage = new Stage(
             new Plan(
                     1,
@@ -58,6 +59,15 @@ class ExcusesTest {
                 public NodeRuntime runtime(SimulatedNode node, NodeRuntime real) {
                     runtimes.add(real);
                     return real;
+                }
+
+                /** Null makes the node's keyspace empty. */
+                @Override
+                public Keyspace keyspace(SimulatedNode node, Keyspace real) {
+                    return lackingLatest.contains(node)
+                                    && real.settings().name().equals(Space.LATEST.keyspace)
+                            ? null
+                            : real;
                 }
             },
             line -> {});
@@ -240,13 +250,7 @@ class ExcusesTest {
 
     @Test
     void anotherProblemDoesNotReportAWrongState() {
-        SimulatedAnnulus client = region.nodes.get(5);
-        Map<String, String> keys = new TreeMap<>(region.settings.keys);
-        keys.keySet().removeIf(key -> key.startsWith(Space.LATEST.setting("")));
-        client.node().stop();
-        client.configure(region.settings.wiring(keys), region.settings.upkeep());
-        client.node().restart();
-        pass(1);
+        lackingLatest.add(region.nodes.get(5).node());
         runtimes.forEach(runtime ->
                 runtime.problems().add(() -> List.of(Problem.degraded(Problem.BACKUP, "It failed."))));
         new Health(stage);

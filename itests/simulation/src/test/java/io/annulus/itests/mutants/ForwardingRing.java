@@ -20,7 +20,6 @@ import io.annulus.spi.runtime.Cancellable;
 import io.annulus.spi.runtime.Completion;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -76,11 +75,6 @@ abstract class ForwardingRing implements StoreRing {
             @Override
             public void recordRestore(long copiedEpoch, long openedMillis) {
                 real.recordRestore(copiedEpoch, openedMillis);
-            }
-
-            @Override
-            public Cancellable shareWith(BiFunction<AgreedValues, String, AgreedValues> sharing) {
-                return real.shareWith(sharing);
             }
 
             @Override

@@ -16,8 +16,8 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
         scope = "kv",
         name = "keyspace-set",
         description =
-                "Changes merge, feed, maxVersionsBehind or maxTtlMillis of a keyspace on every node, or another setting of a keyspace from"
-                        + " kv:keyspace-create. All members must be up, and the keyspace pauses for a moment.")
+                "Changes merge, feed, maxVersionsBehind or maxTtlMillis of a keyspace on every node, or another setting on the nodes"
+                        + " without its file. All members must be up, and the keyspace pauses for a moment.")
 public final class KeyspaceSetCommand extends NodeAction {
 
     @Argument(index = 0, name = "keyspace", required = true, description = "Name of the keyspace.")

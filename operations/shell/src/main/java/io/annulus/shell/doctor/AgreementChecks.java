@@ -54,8 +54,7 @@ final class AgreementChecks {
                                     + names(keyspace.getValue())
                                     + (keyspace.getValue().size() == 1 ? " does" : " do"),
                             "Replicas are missing on nodes without the keyspace, and consumers on those nodes cannot use it.",
-                            "Copy etc/" + keyspace.getKey() + ConfigurationFile.SUFFIX + " to "
-                                    + (without.size() == 1 ? "that node." : "those nodes."));
+                            "Run kv:doctor on " + (without.size() == 1 ? "that node." : "those nodes."));
         });
     }
 

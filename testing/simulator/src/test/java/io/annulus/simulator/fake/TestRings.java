@@ -13,7 +13,6 @@ import io.annulus.spi.runtime.Completion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -121,11 +120,6 @@ public class TestRings implements RingService {
 
     @Override
     public void recordRestore(long copiedEpoch, long openedMillis) {}
-
-    @Override
-    public Cancellable shareWith(BiFunction<AgreedValues, String, AgreedValues> sharing) {
-        return () -> {};
-    }
 
     @Override
     public boolean awaitsRaise() {

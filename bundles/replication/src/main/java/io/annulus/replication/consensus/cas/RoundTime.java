@@ -41,7 +41,7 @@ record RoundTime(NodeContext node, KeyspaceState keyspace, byte[] key) {
             refuseOverdue(List.copyOf(waiting));
             return false;
         }
-        MaxTtl maxTtl = keyspace.rules().maxTtl();
+        MaxTtl maxTtl = maxTtl();
         if (!maxTtl.isSet()) {
             return true;
         }
@@ -71,7 +71,7 @@ record RoundTime(NodeContext node, KeyspaceState keyspace, byte[] key) {
         if (!mayBeDropped()) {
             return value;
         }
-        long outlived = keyspace.rules().maxTtl().outlivedTimestamp(nowMillis);
+        long outlived = maxTtl().outlivedTimestamp(nowMillis);
         // The record of a rival that overruled an old write may be gone, so its entry proves nothing.
         RecentWrites recent = value.recent().without(write -> write.timestamp() <= outlived);
         return new KeyValue(
@@ -85,6 +85,18 @@ record RoundTime(NodeContext node, KeyspaceState keyspace, byte[] key) {
                         recent.entries(),
                         Math.max(recent.forgotten(), outlived),
                         Math.max(recent.forgottenNamed(), outlived)));
+    }
+
+    /** The proposer of a busy key outlasts a raise. */
+    private MaxTtl maxTtl() {
+        MaxTtl first = keyspace.rules().maxTtl();
+        return first.isSet()
+                ? node.keyspaces()
+                        .findOnWire(keyspace.wireName())
+                        .orElse(keyspace)
+                        .rules()
+                        .maxTtl()
+                : first;
     }
 
     private boolean isClockConfirmed() {

@@ -41,7 +41,7 @@ final class Cutoff implements DeadKeys {
         this.records = records;
         this.floors = floors;
         this.keyspace = keyspace;
-        this.maxTtl = keyspace.rules().maxTtl();
+        this.maxTtl = keyspace.rules().maxTtl().highest();
         this.time = new SteadyTime(node, maxTtl);
         this.onTimeNanos = node.now();
     }

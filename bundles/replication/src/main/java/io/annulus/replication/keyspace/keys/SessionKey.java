@@ -47,7 +47,10 @@ public final class SessionKey {
                 keyspace.name(),
                 token,
                 SessionMigration.regionOf(node, keyspace.name()),
-                keyspace.rules().maxTtl().outlivedTimestamp(node.time().millis())));
+                keyspace.rules()
+                        .maxTtl()
+                        .highest()
+                        .outlivedTimestamp(node.time().millis())));
     }
 
     /** A new session that has seen only this. Any thread. */

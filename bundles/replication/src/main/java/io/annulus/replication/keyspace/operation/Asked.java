@@ -29,7 +29,11 @@ public record Asked(String keyspace, Operation operation, Optional<WriteId> writ
 
     /** Whether it changes one key, and therefore needs a {@link WindowTurn}. */
     boolean isWrite() {
-        return !compound && !onlyReads() && operation != Operation.OUTCOME;
+        return !compound && mayWrite();
+    }
+
+    boolean mayWrite() {
+        return !onlyReads() && operation != Operation.OUTCOME;
     }
 
     /** Why the loop does not answer it. */

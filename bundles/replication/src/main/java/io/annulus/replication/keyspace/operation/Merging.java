@@ -4,6 +4,7 @@ import io.annulus.api.ReadResult;
 import io.annulus.api.ReadResult.Found;
 import io.annulus.api.Sibling;
 import io.annulus.api.TimedRead;
+import io.annulus.api.UnavailableException;
 import io.annulus.api.type.MergeFunction;
 import io.annulus.api.version.Dot;
 import java.time.Instant;
@@ -46,7 +47,25 @@ public record Merging(String name, MergeFunctions functions) {
         }
     }
 
-    /** The same with the expiry. A merged value has that of the key. */
+    /**
+     * The same for an update, whose result replaces all siblings.
+     *
+     * @throws UnavailableException if they need a function that this node lacks
+     */
+    public ReadResult mergedForUpdate(ReadResult result) {
+        if (isAsked()
+                && result instanceof Found found
+                && found.siblings().size() > 1
+                && functions.find(name).isEmpty()) {
+            throw new UnavailableException(
+                    "The key has " + found.siblings().size() + " values, and merge function '" + name
+                            + "' is not registered on this node. The update was not applied. Register the function, or use a node that has it.",
+                    found.receipt());
+        }
+        return merged(result);
+    }
+
+    /** The same as {@link #merged} with the expiry. A merged value has that of the key. */
     public TimedRead mergedTimed(TimedRead read) {
         ReadResult result = merged(read.result());
         Map<Dot, Instant> expiries =

@@ -220,6 +220,8 @@ public final class Operations {
             }
             if (state.isEmpty() || node.isClosed()) {
                 onFailure(Failures.notServed(node, asked.keyspace()));
+            } else if (asked.mayWrite() && node.keyspaces().isReplicaOnly(asked.keyspace())) {
+                onFailure(Failures.withoutSettings(asked.keyspace()));
             } else if (now - latestNanos() >= 0 || access.sheds(now - beginNanos)) {
                 onFailure(tooBusy(access, timeoutMillis - leftMillis, timeoutMillis));
             } else {

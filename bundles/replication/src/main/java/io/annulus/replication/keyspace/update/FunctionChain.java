@@ -105,7 +105,7 @@ final class FunctionChain implements Runnable {
     }
 
     private List<byte[]> currentValues() {
-        return caller.merging().merged(read) instanceof ReadResult.Found found
+        return caller.merging().mergedForUpdate(read) instanceof ReadResult.Found found
                 ? found.siblings().stream()
                         .sorted(Comparator.comparingLong(Sibling::writtenMillis))
                         .map(Sibling::value)

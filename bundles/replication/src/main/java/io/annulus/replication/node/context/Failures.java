@@ -136,6 +136,14 @@ public final class Failures {
         };
     }
 
+    /** See {@link ServedKeyspaces#isReplicaOnly}. */
+    public static UnavailableException withoutSettings(String keyspace) {
+        return new UnavailableException(
+                "This node does not know the default TTL and limits of keyspace '" + keyspace
+                        + "', which an earlier release defined. The write was not applied. Give one upgraded node the keyspace's file or bundle, or run kv:keyspace-create.",
+                Receipt.none(0));
+    }
+
     /** Why a keyspace takes no operation. Event loop only. */
     public static AnnulusException notServed(NodeContext node, String keyspace) {
         if (Generation.of(node.ring().agreed(), keyspace).isDropped()) {

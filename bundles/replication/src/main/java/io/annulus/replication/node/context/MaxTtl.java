@@ -13,8 +13,10 @@ import java.util.OptionalLong;
  * So once a record is that old, whatever it has replaced has expired too, and the record is no longer needed. Pure.
  *
  * @param millis 0 for no limit
+ * @param outlivedMillis the timestamps up to this time had outlived a lower limit when that was raised, so their records may be gone; else 0
+ * @param next the higher limit that other nodes may already use
  */
-public record MaxTtl(long millis) {
+public record MaxTtl(long millis, long outlivedMillis, Optional<MaxTtl> next) {
 
     public static final MaxTtl NONE = new MaxTtl(0);
 
@@ -29,6 +31,15 @@ public record MaxTtl(long millis) {
     private static final long SKEW_MILLIS = 20_000;
 
     private static final int COUNTER_BITS = 16;
+
+    public MaxTtl(long millis) {
+        this(millis, 0, Optional.empty());
+    }
+
+    /** The limit that the values of other nodes keep to. */
+    public MaxTtl highest() {
+        return next.orElse(this);
+    }
 
     public boolean isSet() {
         return millis != 0;
@@ -48,9 +59,22 @@ public record MaxTtl(long millis) {
         return isSet() && (defaultTtlMillis == 0 || defaultTtlMillis > millis) ? millis : defaultTtlMillis;
     }
 
-    /** Whether a value may be stored with this timestamp and expiry, which is 0 for never. */
+    /** Whether a value may exist with this timestamp and expiry, which is 0 for never. */
     public boolean allows(long timestamp, long expiryMillis) {
         return !isSet() || expiryMillis != 0 && expiryMillis <= HybridClock.millisOf(timestamp) + lifespanMillis();
+    }
+
+    /** Whether such a value may be written now. It must not be alive if the delete that replaced it may be gone. */
+    public boolean admits(long timestamp, long expiryMillis, long nowMillis) {
+        return allows(timestamp, expiryMillis)
+                && (outlivedMillis == 0
+                        || expiryMillis <= nowMillis
+                        || HybridClock.millisOf(timestamp) > outlivedAtRaise(nowMillis));
+    }
+
+    /** A raise while all clocks were ahead must not stop new writes once they are corrected. */
+    private long outlivedAtRaise(long nowMillis) {
+        return Math.min(outlivedMillis, nowMillis - LEAST_GRACE_MILLIS);
     }
 
     /** Whether a timestamp is recent enough for every expiry that {@link #refusal} lets pass. */
@@ -60,7 +84,9 @@ public record MaxTtl(long millis) {
 
     /** All values up to this timestamp have expired, and their records may be gone; 0 if there is no such timestamp. */
     public long outlivedTimestamp(long nowMillis) {
-        return isSet() ? Math.max(0, nowMillis - lifespanMillis()) << COUNTER_BITS : 0;
+        return isSet()
+                ? Math.max(0, Math.max(outlivedAtRaise(nowMillis), nowMillis - lifespanMillis())) << COUNTER_BITS
+                : 0;
     }
 
     /** The age from which a record may be dead. */

@@ -4,8 +4,10 @@ import io.annulus.spi.metadata.Generation;
 import io.annulus.spi.ring.WireName;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -23,6 +25,8 @@ public final class ServedKeyspaces {
     /** Why each keyspace is held. */
     private final Map<String, String> held = new HashMap<>();
 
+    private final Set<String> replicaOnly = new HashSet<>();
+
     ServedKeyspaces() {}
 
     /** Adds a keyspace, or replaces its settings. */
@@ -35,6 +39,7 @@ public final class ServedKeyspaces {
     public void remove(String name) {
         configured.remove(name);
         held.remove(name);
+        replicaOnly.remove(name);
         index();
     }
 
@@ -54,6 +59,19 @@ public final class ServedKeyspaces {
         if (held.remove(name) != null) {
             index();
         }
+    }
+
+    public void setReplicaOnly(String name, boolean isSo) {
+        if (isSo) {
+            replicaOnly.add(name);
+        } else {
+            replicaOnly.remove(name);
+        }
+    }
+
+    /** Whether this node takes no client's write to a keyspace, because it does not know the default TTL and limits that were declared. */
+    public boolean isReplicaOnly(String name) {
+        return replicaOnly.contains(name);
     }
 
     public Optional<String> heldBecause(String name) {

@@ -297,8 +297,11 @@ public final class RecordComposer {
                 .isPresent();
     }
 
-    private static boolean outlivesMaxTtl(KeyspaceState keyspace, PutCommand command, long timestamp) {
-        return command.value().isPresent() && !keyspace.rules().maxTtl().allows(timestamp, command.expiryMillis());
+    private boolean outlivesMaxTtl(KeyspaceState keyspace, PutCommand command, long timestamp) {
+        MaxTtl maxTtl = keyspace.rules().maxTtl();
+        return maxTtl.isSet()
+                && command.value().isPresent()
+                && !maxTtl.admits(timestamp, command.expiryMillis(), node.time().estimateMillis());
     }
 
     /** Switches to a new origin, because a version of the current one may exist only on other nodes. */

@@ -22,8 +22,8 @@ public final class KeyspaceKeys {
             "annulus.keyspace",
             "annulus-replication",
             "One keyspace. The first file defines mode, merge, copies, reads, writes, feed, maxVersionsBehind and maxTtlMillis for the cluster; a change of"
-                    + " those applies once the files of all members have it. Changes of compression, filterBits and"
-                    + " tuning apply at once; any other change closes and reopens the keyspace, and keeps its data.");
+                    + " those applies once the members' files agree. Every node serves the keyspace, also without a file. The other settings"
+                    + " apply at once to this node, and to nodes without a file once the files agree.");
 
     public static final Setting<Optional<String>> NAME = FILE.declare(
             "name",
@@ -111,7 +111,7 @@ public final class KeyspaceKeys {
             Types.longs(Unit.MILLIS, 0, 100L * 365 * 86_400_000),
             "0",
             "Greatest time to live of a value. A write without a TTL gets it, and one with a longer TTL is refused. Expired and deleted keys then "
-                    + "go soon after this time, instead of after tombstone.hours. Needs mode last-write-wins or linearizable, and cannot change once the keyspace "
+                    + "go soon after this time, instead of after tombstone.hours. Needs mode last-write-wins or linearizable, and can only rise once the keyspace "
                     + "has data. 0 sets no limit.");
 
     public static final Setting<Boolean> FEED = FILE.declare(

@@ -125,10 +125,10 @@ class GreatestTtlRulesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {LATEST, DECIDED})
-    void itChangesOnlyWhileTheKeyspaceIsEmpty(String mode) {
+    void itIsSetLoweredAndRemovedOnlyWhileTheKeyspaceIsEmpty(String mode) {
         SimulatedRing ring = SimulatedRing.of(3).keyspaces().using("default").start();
         ring.await(ring.annulus(1).createKeyspace("default", Map.of("mode", mode)));
-        for (String next : List.of("60000", "5000", "90000", "0")) {
+        for (String next : List.of("60000", "5000", "0")) {
             ring.put(1, KEY, "old", WriteOptions.defaults());
             assertHas(ring.refusal(change(ring, next)), "empty keyspace");
             ring.await(ring.annulus(1).truncate("default"));
@@ -224,6 +224,7 @@ class GreatestTtlRulesTest {
         assertHas(west.status(east).problem(), SETTING);
         assertEquals(Set.of(), east.get("session"));
         assertHas(east.refusal(change(east, "0")), "links");
+        assertHas(east.refusal(change(east, "600000")), "links");
     }
 
     private static StoredRecord recordIn(SimulatedRing ring) {

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Work on a keyspace that exists while nodes do not serve it. */
+/** Work on a keyspace whose file some or all nodes lack. */
 @Tag("slow")
 class AbsentKeyspaceTest {
 
@@ -40,7 +40,7 @@ class AbsentKeyspaceTest {
 
     @ParameterizedTest
     @CsvSource({"4, true", "5, true", "4, false"})
-    void aJobWaitsForAKeyspaceWhoseFilesAreAway(int level, boolean wasDropped) {
+    void aJobMovesAKeyspaceWhoseFilesAreAway(int level, boolean wasDropped) {
         nodes = ringWith(level, TombstoneConfig.defaults(), 1, ONE, ONE, ONE);
         if (wasDropped) {
             dropAndRelease();
@@ -49,11 +49,7 @@ class AbsentKeyspaceTest {
         edit(nodes, "", 1, 2, 3);
 
         nodes.commit(nodes.joining(3), new RingChange.Leave(nodes.id(2)));
-        nodes.seconds(70);
 
-        assertNamed(nodes.jobs().get(0).explanation());
-        assertNamed(problems(1, "job"));
-        edit(nodes, ONE, 1, 2, 3);
         awaitEnd();
         nodes.node(2).die();
         assertAllPresent(nodes);
@@ -107,77 +103,50 @@ class AbsentKeyspaceTest {
     }
 
     @Test
-    void creatingTheKeyspaceLetsAJobGoOnWithoutFiles() {
-        nodes = ringWith(FeatureLevel.highest(), TombstoneConfig.defaults(), 1, ONE, "");
-        putAll(nodes, 1);
-        edit(nodes, "", 1);
-        nodes.commit(nodes.joining(2));
-        nodes.seconds(15);
-        assertNamed(problems(2, "repair"));
-
-        nodes.await(nodes.annulus(1).createKeyspace(NAME, Map.of("copies", "1")));
-
-        awaitEnd();
-        assertAllPresent(nodes);
-    }
-
-    @Test
-    void aFormerOwnerCountsTheLeftoversThatItCannotHandOver() {
+    void aFormerOwnerHandsItsLeftoversOverWithoutTheFile() {
         nodes = ringWith(ONE, ONE, ONE);
         putAll(nodes, 1);
         nodes.commit(new RingChange.Leave(nodes.id(3)));
         nodes.until(() -> nodes.ring(3).members().size() == 2);
+
         edit(nodes, "", 3);
         nodes.seconds(15);
 
-        assertTrue(ask(3, Repairs::cleanup).pending() > 0);
-        assertNamed(ask(3, Repairs::cleanup).problem());
-        assertNamed(problems(3, "repair"));
-        edit(nodes, ONE, 3);
-        nodes.seconds(15);
-        edit(nodes, "", 3);
-        nodes.seconds(15);
         assertEquals(0, ask(3, Repairs::cleanup).pending());
         assertEquals("", problems(3, "repair"));
+        assertAllPresent(nodes);
     }
 
     @Test
-    void antiEntropyAndPurgeNameItUntilItIsDropped() {
+    void antiEntropyAndPurgeNeedNoFile() {
         TombstoneConfig periods = new TombstoneConfig(20_000, 8_000, 10_000);
-        nodes = ringWith(FeatureLevel.highest(), periods, 0, THREE, THREE, "");
+        nodes = ringWith(FeatureLevel.highest(), periods, 0, THREE, "", "");
+        putAll(nodes, 2);
+        edit(nodes, "", periods, 1);
 
-        ask(3, repairs -> repairs.compare(true));
-        nodes.seconds(15);
+        nodes.await(nodes.keyspace(3).delete(bytes("k1"), WriteOptions.all()));
 
-        assertNamed(ask(3, Repairs::status).requested().orElseThrow().problem());
-        assertNamed(nodes.annulus(3).tombstones().problem());
-        assertNamed(problems(3, "repair"));
-        nodes.await(nodes.annulus(3).dropKeyspace(NAME));
-        nodes.seconds(5);
-        assertEquals("", nodes.annulus(3).tombstones().problem() + problems(3, "repair"));
+        assertEquals("", nodes.repair(3).problem());
+        nodes.awaitPurge(bytes("k1"));
     }
 
     @Test
-    void oldHintsOutlastTheAbsence() {
-        TombstoneConfig periods = new TombstoneConfig(600_000, 8_000, 300_000);
-        nodes = ringWith(FeatureLevel.highest(), periods, 0, ONE, ONE);
+    void hintsAreDeliveredWithoutTheFile() {
+        nodes = ringWith(ONE, ONE);
         nodes.node(2).stop();
         nodes.seconds(10);
         for (int i = 0; i < JobsKeyspace.KEYS; i++) {
             nodes.await(nodes.keyspace(1)
                     .put(bytes("k" + i), bytes("v" + i), WriteOptions.acks(1).withSloppy(true)));
         }
-
         nodes.seconds(2);
-        long hints = nodes.annulus(1).status().hints().records();
+        assertTrue(nodes.annulus(1).status().hints().records() > 0);
 
-        edit(nodes, "", periods, 1, 2);
-        nodes.node(1).pause(Duration.ofHours(1));
-        nodes.node(2).pause(Duration.ofHours(1));
-        nodes.seconds(3_660);
+        edit(nodes, "", 1, 2);
 
-        assertTrue(hints > 0);
-        assertEquals(hints, nodes.annulus(1).status().hints().records());
+        nodes.seconds(30);
+        assertEquals(0, nodes.annulus(1).status().hints().records());
+        assertAllPresent(nodes);
     }
 
     private void dropAndRelease() {
@@ -198,9 +167,5 @@ class AbsentKeyspaceTest {
 
     private String problems(int number, String kind) {
         return String.join("", nodes.problems(number, kind));
-    }
-
-    private static void assertNamed(String text) {
-        assertTrue(text.contains("does not serve keyspace '" + NAME + "'"), text);
     }
 }

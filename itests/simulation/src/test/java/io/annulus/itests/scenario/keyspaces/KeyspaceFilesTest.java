@@ -251,15 +251,6 @@ class KeyspaceFilesTest {
     }
 
     @Test
-    void nodesWithoutAFileDoNotServeTheKeyspace() {
-        nodes = ringWith(CAUSAL, CAUSAL, "");
-
-        assertTrue(nodes.at(3).keyspace(NAME).isEmpty());
-        nodes.await(nodes.keyspace(1).put(bytes("k"), bytes("v")));
-        assertEquals(List.of(), withProblems(nodes));
-    }
-
-    @Test
     void anEditDuringAFullStopFollowsTheAdoption() {
         nodes = ringWith(ONE, ONE, ONE);
         putAll(nodes, 1);
@@ -343,6 +334,10 @@ class KeyspaceFilesTest {
                 .findFirst()
                 .orElseThrow();
         nodes.await(nodes.keyspace(1).put(own, own));
+        byte[] used = HistoryCodec.encode(Map.of("definition/" + NAME, "0;causal 1 1 1  false 0"));
+        List.of(2, 3)
+                .forEach(i -> nodes.<String>call(
+                        i, done -> nodes.node(i).storage().system().write("used-definitions", used, done)));
 
         upgradeFromLevelTwo(latest, "copies=1", "copies=1");
         nodes.seconds(10);

@@ -21,7 +21,7 @@ class AutomaticJoinTest {
 
     @Test
     void nodesThatStartTogetherJoinInOneJobWithTheKeyspacesOfTheMembers() {
-        nodes.edit(1, "annulus.keyspace-default/timeoutMillis=1234");
+        nodes.all().forEach(i -> nodes.edit(i, "annulus.keyspace-default/timeoutMillis=1234"));
         nodes.awaitSteady();
         nodes.put(1, "key", "value", WriteOptions.acks(2));
         addAutomatic(4, 1);
@@ -154,14 +154,13 @@ class AutomaticJoinTest {
     }
 
     @Test
-    void aJoinThatWaitsForAnAmnesiacLeaderSaysSo() {
+    void anAmnesiacLeaderHoldsUpNoJoin() {
         nodes.loseDisk(1);
         nodes.awaitSteady();
         addAutomatic(4, 1);
-        awaitProblem("n1 is amnesiac");
 
-        nodes.change(nodes.readmitting(1));
         awaitMembers(4);
+        assertEquals(Standing.AMNESIAC, nodes.standing(1));
     }
 
     private void addAutomatic(int i, int weight) {
