@@ -89,7 +89,7 @@ public final class GeneralRun {
                 .flatMap(List::stream)
                 .toList();
         if (settle(unrest, clients, linking)) {
-            Audit audit = new Audit(stage, linking);
+            Audit audit = new Audit(stage, linking, () -> settle(unrest, clients, linking));
             audit.run("the final read");
             reach("feeds and watches", clients::missing);
             if (linking.syncAll() && settle(unrest, clients, linking)) {
