@@ -11,12 +11,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledForJreRange;
 import org.junit.jupiter.api.condition.JRE;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes in a JVM that has only the modules of a custom runtime image. */
+@Tag("slow")
 class SmallRuntimeTest {
     private static final String WITHOUT_CURVES = "java.logging,java.management,java.naming,jdk.unsupported";
 

@@ -43,12 +43,14 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Export, import and truncation between clusters of whole nodes. */
+@Tag("slow")
 class TransferTest {
     private static final List<KeyspaceSettings> KEYSPACES = List.of(
             KeyspaceSettings.of("causal", KeyspaceMode.CAUSAL, 3),

@@ -20,9 +20,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.camel.Exchange;
 import org.apache.camel.ProducerTemplate;
 import org.apache.camel.support.DefaultExchange;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The idempotent repository with a lease time. */
+@Tag("slow")
 class ClaimedIdsTest extends OnThreeNodes {
     private static final Duration SHORT_LEASE = Duration.ofSeconds(1);
 

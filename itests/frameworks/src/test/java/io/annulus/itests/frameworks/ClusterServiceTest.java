@@ -19,8 +19,10 @@ import org.apache.camel.impl.cluster.ClusteredRoutePolicy;
 import org.apache.camel.spi.RouteController;
 import org.apache.camel.support.DefaultConsumer;
 import org.apache.camel.support.DefaultExchange;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class ClusterServiceTest extends OnThreeNodes {
     private final AnnulusClusterService first = new AnnulusClusterService(keyspace(1), "one", LEASE);
     private final AnnulusClusterService second = new AnnulusClusterService(keyspace(2), "two", LEASE);

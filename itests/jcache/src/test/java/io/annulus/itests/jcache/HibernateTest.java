@@ -34,9 +34,11 @@ import org.hibernate.annotations.CacheConcurrencyStrategy;
 import org.hibernate.cfg.Configuration;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Hibernate's second-level cache on two real nodes and one database, with the settings that the manual prints. {@code annulus.jcache.updates} sets the size. */
+@Tag("slow")
 class HibernateTest {
     private static final int UPDATES = Integer.getInteger("annulus.jcache.updates", 40);
     private static final List<Object> IDS = List.of(

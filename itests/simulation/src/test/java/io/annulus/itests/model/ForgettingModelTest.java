@@ -7,11 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.annulus.itests.model.ForgettingModel.Rule;
 import java.util.EnumSet;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Deletes are forgotten, and nothing comes back: in every order of events of one key. */
+@Tag("slow")
 class ForgettingModelTest {
 
     @Test

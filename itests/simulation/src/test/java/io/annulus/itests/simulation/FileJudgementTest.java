@@ -9,10 +9,12 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Histories of runs that the simulator did not make. */
+@Tag("slow")
 class FileJudgementTest {
 
     /** As a driver of real processes may write it: with times of any origin, and without receipts. */

@@ -10,9 +10,11 @@ import io.annulus.testkit.wiring.Seams;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs that last several times {@code tombstone.hours}, so that purge and retirement finish under faults and requests. */
+@Tag("slow")
 class LongPurgeSeedsTest {
     private static final long FIRST = Long.getLong("annulus.seed", 1);
     private static final long RUNS = Long.getLong("annulus.long.runs", 4);

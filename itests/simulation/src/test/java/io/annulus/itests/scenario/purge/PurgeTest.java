@@ -11,9 +11,11 @@ import io.annulus.replication.TombstoneConfig;
 import io.annulus.rig.sim.SimulatedRing;
 import java.time.Duration;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tombstone purge on whole nodes. */
+@Tag("slow")
 class PurgeTest {
 
     @Test

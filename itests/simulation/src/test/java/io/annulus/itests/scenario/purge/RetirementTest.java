@@ -20,9 +20,11 @@ import io.annulus.versioning.RecordVersioning;
 import java.time.Duration;
 import java.util.Arrays;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Origins of live keys are retired on whole nodes. A counter keeps its writers, of about 12 bytes each. */
+@Tag("slow")
 class RetirementTest {
     private static final long SEED = Long.getLong("annulus.seed", 1);
     private static final TombstoneConfig PERIODS = new TombstoneConfig(120_000, 12_000, 60_000);

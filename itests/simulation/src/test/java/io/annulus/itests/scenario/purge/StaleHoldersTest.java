@@ -42,6 +42,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -49,6 +50,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** No holder that a purge did not wait for brings a deleted value back, and none loses a write. Node {@link #X} is that holder. */
+@Tag("slow")
 class StaleHoldersTest {
     private static final TombstoneConfig PERIODS = new TombstoneConfig(60_000, 6_000, 30_000);
     private static final Duration LIMIT = Duration.ofMinutes(5);

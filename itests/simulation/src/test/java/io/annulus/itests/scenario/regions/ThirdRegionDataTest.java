@@ -14,12 +14,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** North gets a value from west that east has deleted and purged. It must then not count as caught up with east. */
+@Tag("slow")
 class ThirdRegionDataTest {
     private static final String DOUBT = "that region east has deleted and purged";
 
