@@ -121,6 +121,16 @@ public record MetadataKey<T>(String name, TextCodec<T> codec, Restarts restarts)
             return all;
         }
 
+        /** Turns {@link #all} of some values into that of later ones, and decodes only what has changed. */
+        public void refresh(Map<I, T> all, AgreedValues before, AgreedValues now) {
+            all.keySet().removeIf(id -> !isIn(now, id));
+            now.all().subMap(prefix, prefix + Character.MAX_VALUE).forEach((name, text) -> {
+                if (!text.equals(before.all().get(name))) {
+                    all.put(idCodec.decode(name.substring(prefix.length())), codec.decode(text));
+                }
+            });
+        }
+
         public AgreedValues with(AgreedValues agreed, I id, T value) {
             return agreed.with(nameOf(id), codec.encode(value));
         }

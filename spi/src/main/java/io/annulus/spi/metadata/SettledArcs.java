@@ -32,7 +32,7 @@ public record SettledArcs(Ring since) {
             RingHistory.LAST_RESTORE);
 
     private static final List<Family<?, ?>> TOLERATED_FAMILIES =
-            List.of(AcceptedLosses.KEY, Holders.ALLOWANCES, LeaseBreaks.LOSSES, RestoreMark.KEY);
+            List.of(AcceptedLosses.KEY, Definitions.MAP_TYPES, Holders.ALLOWANCES, LeaseBreaks.LOSSES, RestoreMark.KEY);
 
     /** Empty while the node has no place in its ring. */
     public static Optional<SettledArcs> of(RingState state) {
@@ -81,7 +81,16 @@ public record SettledArcs(Ring since) {
     /** Whether the rings agree in the values whose change restarts at least that much. */
     private boolean hasSameRules(Ring now, Restarts least) {
         return AgreedValues.of(now).equals(AgreedValues.of(since))
-                || rulesOf(now, least).equals(rulesOf(since, least));
+                || rulesWithoutNewMaps(now, least).equals(rulesOf(since, least));
+    }
+
+    /** A map that was created since has no older data, and changes no rule of another keyspace. Programs create maps at any time. */
+    private SortedMap<String, String> rulesWithoutNewMaps(Ring now, Restarts least) {
+        SortedMap<String, String> rules = rulesOf(now, least);
+        Definitions.MAP_TYPES.ids(AgreedValues.of(now)).stream()
+                .filter(name -> !Definitions.KEYSPACES.isIn(AgreedValues.of(since), name))
+                .forEach(name -> rules.remove(Definitions.KEYSPACES.nameOf(name)));
+        return rules;
     }
 
     private static SortedMap<String, String> rulesOf(Ring ring, Restarts least) {

@@ -49,9 +49,10 @@ public final class RingKeyspaces {
 
     /** In order of name. */
     public static List<KeyspaceSettings> except(Ring ring, Predicate<String> isLeftOut) {
-        return Definitions.KEYSPACES.all(AgreedValues.of(ring)).entrySet().stream()
-                .filter(definition -> !isLeftOut.test(definition.getKey()))
-                .map(definition -> settingsOf(ring, definition.getKey(), definition.getValue()))
+        AgreedValues agreed = AgreedValues.of(ring);
+        return Definitions.KEYSPACES.ids(agreed).stream()
+                .filter(isLeftOut.negate())
+                .map(name -> settingsOf(ring, name, Definitions.KEYSPACES.get(agreed, name).orElseThrow()))
                 .toList();
     }
 

@@ -7,6 +7,8 @@ import io.annulus.repair.sync.ArcPair;
 import io.annulus.repair.sync.Copier;
 import io.annulus.repair.sync.KnownShares;
 import io.annulus.repair.sync.ServedKeyspaces;
+import io.annulus.spi.metadata.Definitions;
+import io.annulus.spi.ring.AgreedValues;
 import io.annulus.spi.runtime.Cancellable;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -21,6 +23,7 @@ public final class AntiEntropyScheduler {
 
     private static final long LOOK_MILLIS = 1_000;
     private static final int LOOKS_PER_HEALTH_CHECK = 10;
+    private static final long NEW_MAPS_NANOS = 60_000_000_000L;
 
     private final RepairEnvironment environment;
     private final KnownShares shares;
@@ -30,6 +33,8 @@ public final class AntiEntropyScheduler {
     private Optional<Round> requested = Optional.empty();
     private Cancellable timer = () -> {};
     private long looks;
+    private int plannedMaps;
+    private long plannedNanos;
 
     public AntiEntropyScheduler(Copier copier, ServedKeyspaces served, KnownShares shares, MerkleTrees trees) {
         this.environment = copier.environment();
@@ -96,10 +101,12 @@ public final class AntiEntropyScheduler {
                 .ifPresent(asked -> asked.continueWith(
                         ring, pairs(ring), new Round.Manner(0, asked.progress().copies())));
         Optional<Round> running = round.filter(last -> !last.isOver());
-        if (seconds == 0 || running.isPresent() && running.get().adopts(ring)) {
+        if (seconds == 0 || running.isPresent() && running.get().adopts(ring) && !areNewMapsDue(ring)) {
             return;
         }
         List<ArcPair> pairs = pairs(ring);
+        plannedMaps = mapsOf(ring);
+        plannedNanos = environment.now();
         means.health().expect(pairs, environment.now());
         if (!pairs.isEmpty()) {
             // All nodes begin at other arcs, and one that starts again and again comes to all of them.
@@ -112,6 +119,15 @@ public final class AntiEntropyScheduler {
             round = Optional.of(new Round(means, ring, pairs, manner));
             round.get().start();
         }
+    }
+
+    /** Planning takes the time of all pairs, so the maps that a program creates in a row are taken in together. */
+    private boolean areNewMapsDue(Ring ring) {
+        return environment.now() - plannedNanos >= NEW_MAPS_NANOS && mapsOf(ring) != plannedMaps;
+    }
+
+    private static int mapsOf(Ring ring) {
+        return Definitions.MAP_TYPES.ids(AgreedValues.of(ring)).size();
     }
 
     /** All arcs that this node shares, with each other owner. */

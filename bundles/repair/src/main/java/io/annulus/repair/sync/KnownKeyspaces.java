@@ -13,6 +13,7 @@ import io.annulus.support.codec.SealedValue;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
@@ -34,6 +35,8 @@ public final class KnownKeyspaces {
 
     private final SystemValue<Map<String, KeyspaceQuorum>> known;
     private final BinaryOperator<KeyspaceQuorum> choice;
+    private Collection<KeyspaceSettings> lastServed = List.of();
+    private AgreedValues lastAgreed = AgreedValues.NONE;
 
     private KnownKeyspaces(SystemValue<Map<String, KeyspaceQuorum>> known, BinaryOperator<KeyspaceQuorum> choice) {
         this.known = known;
@@ -52,6 +55,12 @@ public final class KnownKeyspaces {
 
     /** Notes what is served now, and forgets what is dropped. What could not be written is written when this is called again. */
     public void look(Collection<KeyspaceSettings> served, AgreedValues agreed) {
+        if (served == lastServed && agreed == lastAgreed) {
+            known.flush();
+            return;
+        }
+        lastServed = served;
+        lastAgreed = agreed;
         Map<String, KeyspaceQuorum> next = new TreeMap<>(known.current());
         next.keySet().removeIf(name -> Generation.of(agreed, name).isDropped());
         served.forEach(settings -> next.merge(settings.name(), RingKeyspaces.quorumOf(settings), choice));

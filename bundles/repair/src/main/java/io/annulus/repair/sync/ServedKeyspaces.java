@@ -6,6 +6,7 @@ import io.annulus.repair.RepairEnvironment;
 import io.annulus.spi.metadata.Generation;
 import io.annulus.spi.ring.AgreedValues;
 import io.annulus.spi.ring.RingKeyspaces;
+import io.annulus.spi.ring.WireName;
 import io.annulus.spi.storage.Table;
 import io.annulus.spi.storage.TableSpec;
 import java.util.Collection;
@@ -13,6 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** The keyspaces that this node serves, with their tables, and those that it does not. Owned by the event loop. */
 public final class ServedKeyspaces {
@@ -53,15 +56,15 @@ public final class ServedKeyspaces {
         if (agreed == knownAgreed && now.equals(known)) {
             return served.values();
         }
-        if (!agreed.all().isEmpty()) {
-            now = now.stream()
-                    .filter(settings -> environment.isCurrent(settings.name(), Generation.of(agreed, settings.name())))
-                    .toList();
+        Predicate<KeyspaceSettings> isCurrent =
+                settings -> environment.isCurrent(settings.name(), Generation.of(agreed, settings.name()));
+        if (!agreed.all().isEmpty() && !now.stream().allMatch(isCurrent)) {
+            now = now.stream().filter(isCurrent).toList();
         }
         if (!now.equals(known) || agreed != knownAgreed) {
-            known = List.copyOf(now);
+            known = now;
             knownAgreed = agreed;
-            served.keySet().retainAll(known.stream().map(KeyspaceSettings::name).toList());
+            served.keySet().retainAll(known.stream().map(KeyspaceSettings::name).collect(Collectors.toSet()));
             known.forEach(this::open);
         }
         return served.values();
@@ -94,9 +97,9 @@ public final class ServedKeyspaces {
 
     /** The keyspace that a request names; empty also if that is of another generation. */
     public Optional<Served> onWire(String wireName) {
-        return all().stream()
-                .filter(keyspace -> keyspace.wireName().equals(wireName))
-                .findAny();
+        return WireName.parse(wireName)
+                .flatMap(name -> named(name.keyspace()))
+                .filter(keyspace -> keyspace.wireName().equals(wireName));
     }
 
     /** Whether this node has missed the drop of a keyspace whose name is free now. */

@@ -48,8 +48,8 @@ final class NodeMapHost implements MapHost {
     @Override
     public Optional<Served> find(String name) {
         Optional<Ring> ring = annulus.ring().ring();
-        return annulus.keyspace(name)
-                .filter(any -> ring.isPresent() && annulus.isDefined(name) && !annulus.isDropped(name))
+        return annulus.served(name)
+                .filter(any -> ring.isPresent())
                 .flatMap(served -> handleOf(name, served))
                 .map(own -> new Served(
                         own,

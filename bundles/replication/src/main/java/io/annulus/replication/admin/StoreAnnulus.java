@@ -90,15 +90,7 @@ public final class StoreAnnulus implements Annulus, Monitored, MapHost.Source {
     private final KeyspaceCommands commands;
     private final Map<String, Access> administration = new ConcurrentHashMap<>();
     private final HintProgress handoff = new HintProgress();
-
-    /** Written on the event loop, read by any thread: an immutable snapshot. */
-    private volatile Map<String, Keyspace> keyspaces = Map.of();
-
-    /** Written on the event loop, read by any thread: an immutable snapshot. */
-    private volatile Map<String, String> sources = Map.of();
-
-    /** The keyspaces that are open and do not wait for a definition. Written on the event loop, read by any thread. */
-    private final Set<String> defined = ConcurrentHashMap.newKeySet();
+    private final KeyspaceList keyspaces;
 
     /** Written on the event loop, read by any thread. */
     private volatile Map<NodeId, HintStatus> hints = Map.of();
@@ -115,6 +107,7 @@ public final class StoreAnnulus implements Annulus, Monitored, MapHost.Source {
             Retention retention,
             Operations operations) {
         this.node = node;
+        this.keyspaces = new KeyspaceList(() -> node.ring().agreed());
         this.storage = storage;
         this.clients = clients;
         this.maintenance = maintenance;
@@ -196,24 +189,17 @@ public final class StoreAnnulus implements Annulus, Monitored, MapHost.Source {
 
     @Override
     public List<KeyspaceSettings> keyspaces() {
-        List<KeyspaceSettings> served = new ArrayList<>();
-        for (Keyspace keyspace : keyspaces.values()) {
-            KeyspaceSettings settings = keyspace.settings();
-            if (isDefined(settings.name()) && !isDropped(settings.name())) {
-                served.add(settings);
-            }
-        }
-        return Collections.unmodifiableList(served);
+        return keyspaces.served();
     }
 
     @Override
     public Map<String, String> keyspaceSources() {
-        return sources;
+        return keyspaces.sources();
     }
 
     @Override
     public Optional<Keyspace> keyspace(String name) {
-        return Optional.ofNullable(keyspaces.get(name));
+        return keyspaces.find(name);
     }
 
     @Override
@@ -229,9 +215,9 @@ public final class StoreAnnulus implements Annulus, Monitored, MapHost.Source {
     @Override
     public CompletionStage<List<ReplicaHolding>> endpoints(String keyspace, byte[] key, int timeoutMillis) {
         ArgumentChecks.checkKey(key);
-        if (!keyspaces.containsKey(keyspace)) {
+        if (keyspaces.find(keyspace).isEmpty()) {
             throw new IllegalArgumentException(
-                    "Keyspace '" + keyspace + "' does not exist. This node serves " + keyspaces.keySet() + ".");
+                    "Keyspace '" + keyspace + "' does not exist. This node serves " + keyspaces.names() + ".");
         }
         ArgumentChecks.checkTimeout(timeoutMillis);
         StoreStage<List<ReplicaHolding>> stage = newStage();
@@ -282,7 +268,7 @@ public final class StoreAnnulus implements Annulus, Monitored, MapHost.Source {
 
     @Override
     public List<OperationFigures> operations() {
-        return operations.figures(keyspaces.keySet());
+        return operations.figures(keyspaces.names());
     }
 
     @Override
@@ -359,8 +345,7 @@ public final class StoreAnnulus implements Annulus, Monitored, MapHost.Source {
 
     @Override
     public List<MapLosses> mapLosses() {
-        return keyspaces.keySet().stream()
-                .sorted()
+        return keyspaces.names().stream()
                 .map(clients.lostUpdates()::of)
                 .toList();
     }
@@ -431,11 +416,12 @@ public final class StoreAnnulus implements Annulus, Monitored, MapHost.Source {
 
     /** Whether a keyspace is open and does not wait for a definition. */
     public boolean isDefined(String keyspace) {
-        return defined.contains(keyspace);
+        return keyspaces.isDefined(keyspace);
     }
 
-    boolean isDropped(String keyspace) {
-        return Generation.of(node.ring().agreed(), keyspace).isDropped();
+    /** A keyspace that is defined and not dropped. */
+    Optional<Keyspace> served(String name) {
+        return keyspaces.find(name).filter(any -> keyspaces.isServed(name));
     }
 
     /** Begins to answer and run surveys. Event loop only. */
@@ -446,34 +432,17 @@ public final class StoreAnnulus implements Annulus, Monitored, MapHost.Source {
 
     /** The name of the function that merges siblings of a keyspace that this node serves; empty text for none. */
     public String mergeOf(String keyspace) {
-        return keyspaces.get(keyspace) instanceof StoreKeyspace served ? served.merge() : "";
+        return keyspaces.find(keyspace).map(served -> ((StoreKeyspace) served).merge()).orElse("");
     }
 
     /** Called on the event loop. */
     public void add(Keyspace keyspace, String source, boolean isDefined) {
-        String name = keyspace.settings().name();
-        if (keyspaces.get(name) != keyspace || !source.equals(sources.get(name))) {
-            sources = with(sources, name, Optional.of(source));
-            keyspaces = with(keyspaces, name, Optional.of(keyspace));
-        }
-        if (isDefined) {
-            defined.add(name);
-        } else {
-            defined.remove(name);
-        }
+        keyspaces.add(keyspace, source, isDefined);
     }
 
     /** Called on the event loop. */
     public void remove(String name) {
-        defined.remove(name);
-        keyspaces = with(keyspaces, name, Optional.empty());
-        sources = with(sources, name, Optional.empty());
-    }
-
-    private static <V> Map<String, V> with(Map<String, V> before, String name, Optional<V> value) {
-        Map<String, V> next = new TreeMap<>(before);
-        value.ifPresentOrElse(added -> next.put(name, added), () -> next.remove(name));
-        return Collections.unmodifiableMap(next);
+        keyspaces.remove(name);
     }
 
     /** Called on the event loop. */

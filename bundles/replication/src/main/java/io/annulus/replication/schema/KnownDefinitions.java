@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The definitions in this node's ring, parsed once for each ring. Owned by the event loop. */
+/** The definitions in this node's ring, each parsed once. Owned by the event loop. */
 public final class KnownDefinitions {
 
     private final NodeContext node;
@@ -21,9 +21,9 @@ public final class KnownDefinitions {
     /** By keyspace; valid until the ring changes. */
     public SortedMap<String, Definition> all() {
         if (node.ring().agreed() != read) {
+            AgreedValues before = read;
             read = node.ring().agreed();
-            parsed.clear();
-            parsed.putAll(Definition.KEY.all(read));
+            Definition.KEY.refresh(parsed, before, read);
         }
         return Collections.unmodifiableSortedMap(parsed);
     }

@@ -5,6 +5,7 @@ import io.annulus.api.cluster.NodeId;
 import io.annulus.api.ring.RingMember;
 import io.annulus.spi.message.Message;
 import io.annulus.spi.runtime.Cancellable;
+import io.annulus.support.loop.Backoff;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -26,7 +27,8 @@ public final class ClusterPoll<R extends Message> extends InFlightOperation {
     /** The timeout of a round that may be repeated. */
     public static final int ROUND_MILLIS = 1_000;
 
-    private static final int PAUSE_MILLIS = 50;
+    /** Most nodes lack only a ring that is on its way, so the first pauses are short. */
+    private static final Backoff PAUSE = new Backoff(4, 50);
 
     private final NodeContext node;
     private final Set<NodeId> missing;
@@ -41,6 +43,7 @@ public final class ClusterPoll<R extends Message> extends InFlightOperation {
     private BiConsumer<NodeId, R> listener = (other, reply) -> {};
     private Consumer<Set<NodeId>> receiver;
     private Cancellable wait = () -> {};
+    private int pauses;
 
     /** @param request makes a request from its id */
     public ClusterPoll(NodeContext node, Collection<NodeId> nodes, Class<R> type, LongFunction<Message> request) {
@@ -103,7 +106,7 @@ public final class ClusterPoll<R extends Message> extends InFlightOperation {
             if (missing.isEmpty()) {
                 abandon();
             } else {
-                wait = node.after(PAUSE_MILLIS, () -> repeat(deadlineNanos));
+                wait = node.loop().schedule(PAUSE.nanos(pauses++), () -> repeat(deadlineNanos));
             }
         });
     }
