@@ -73,6 +73,7 @@ public final class PageScan extends InFlightOperation {
     private final Completion<Chunk<Scanned>> completion;
     private final List<Scanned> found = new ArrayList<>();
     private final long startNanos;
+    private final ArcRun run;
 
     /** Whether the owners are acceptors. Those of a copy in another region hold only decided values. */
     private final boolean isByConsensus;
@@ -108,6 +109,7 @@ public final class PageScan extends InFlightOperation {
         this.level = new GetCommand(new Token(0, 0), new byte[0], replicas, options.timeoutMillis());
         this.completion = completion;
         this.startNanos = node.now();
+        this.run = new ArcRun(node, keyspace);
     }
 
     /** @throws AnnulusException if it cannot start */
@@ -139,6 +141,7 @@ public final class PageScan extends InFlightOperation {
     /** Reads up to a token from all reachable owners, however few they are, and notes the arcs that they cannot vouch for. */
     public void startDespiteGaps(Cursor from, Token last, ArcGaps noted) {
         gaps = Optional.of(noted);
+        run.narrow();
         asksAll = true;
         start(from, last);
     }
@@ -189,7 +192,7 @@ public final class PageScan extends InFlightOperation {
         return node.inFlight().ended(this);
     }
 
-    /** The rest of one arc under one ring. */
+    /** The rest of one arc, or a run of arcs with the same owners, under one ring. */
     private final class Attempt {
         private final Placement placement;
         private final ReadQuorum quorum;
@@ -204,8 +207,7 @@ public final class PageScan extends InFlightOperation {
         Attempt(Placement placement) {
             this.placement = placement;
             this.quorum = levelIn(placement.replicas().read()).quorum(keyspace, placement);
-            int arcBits = node.ring().state().ring().orElseThrow().finestArcBits();
-            this.last = Collections.min(List.of(new Token(cursor.first().high() | -1L >>> arcBits, -1L), lastToken));
+            this.last = Collections.min(List.of(run.lastToken(cursor.first(), placement), lastToken));
         }
 
         void start() {
@@ -257,6 +259,11 @@ public final class PageScan extends InFlightOperation {
                 return;
             }
             ReplicaStatus status = reply.map(PageReply::status).orElse(ReplicaStatus.FAILED);
+            if (reply.isPresent() && status != ReplicaStatus.DONE && run.narrow()) {
+                isOver = true;
+                ask();
+                return;
+            }
             statuses.put(placement.readers().get(index).node(), status);
             boolean counts =
                     isByConsensus && gaps.isEmpty() ? status == ReplicaStatus.DONE : ScanHandler.counts(status);
@@ -294,6 +301,8 @@ public final class PageScan extends InFlightOperation {
                         quorum.receipt(placement.epoch())));
                 return;
             }
+            int foundBefore = found.size();
+            long bytesBefore = bytes;
             Optional<Entry> cut;
             try {
                 cut = join(gaps.map(noted -> noted.judge(keyspace, placement, cursor.first(), last, statuses))
@@ -308,6 +317,9 @@ public final class PageScan extends InFlightOperation {
                 return;
             }
             hasAdvanced = true;
+            run.filled(Math.max(
+                    (double) (found.size() - foundBefore) / MOST_RECORDS,
+                    (double) (bytes - bytesBefore) / ScanHandler.PAGE_BYTES));
             cursor = cut.map(entry -> cursor.at(entry.token(), entry.key()))
                     .orElseGet(() -> cursor.at(new Token(last.high() + 1, 0), new byte[0]));
             boolean isLate = node.millisSince(startNanos) > level.timeoutMillis() / TIMEOUT_SHARES;

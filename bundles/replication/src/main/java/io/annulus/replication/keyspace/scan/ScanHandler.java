@@ -27,7 +27,7 @@ import io.annulus.support.scan.PageReader;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
+import java.util.stream.IntStream;
 
 /** Answers a request for a page or the hash of an arc. A corrupt range or a replica that is not admitted gives no answer, never an empty one. Owned by the event loop. */
 public final class ScanHandler {
@@ -139,7 +139,12 @@ public final class ScanHandler {
     }
 
     private ReplicaStatus status(Sender from, KeyspaceState keyspace, Token first, Token last, long ringEpoch) {
-        boolean isAnswered = Stream.of(first, last)
+        // Only a coordinator with an older ring can have missed a change of some of the arcs.
+        int bits = ringEpoch < node.ring().epoch()
+                ? node.ring().current().map(Ring::finestArcBits).orElse(0)
+                : 0;
+        boolean isAnswered = IntStream.rangeClosed(first.arc(bits), last.arc(bits))
+                .mapToObj(arc -> new TokenPrefix(bits, arc).first())
                 .allMatch(token -> node.ring().answers(from.endpoint(), keyspace, token, ringEpoch));
         return isAnswered
                 ? local.eligibility().statusOf(new KeyspaceRange(keyspace.name(), first, last), ringEpoch)
