@@ -1,6 +1,7 @@
 package io.annulus.itests.general;
 
 import io.annulus.api.Keyspace;
+import io.annulus.api.map.Maps;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
@@ -32,6 +33,10 @@ final class BlockingRegisters implements Workload {
             name = ingredient.text() + "-" + call.region() + "-" + call.era() + "-" + call.generation() + "-"
                     + fresh / CALLS_PER_KEY;
             history = histories.computeIfAbsent(name, any -> new ConditionalHistory(stage.expiries.firstExpiry()));
+        }
+
+        Maps maps() {
+            return callers.mapsOf(call.node());
         }
 
         void read(Supplier<Long> request) {

@@ -3,6 +3,9 @@ package io.annulus.itests.general;
 import io.annulus.api.AnnulusException;
 import io.annulus.api.Candidacy;
 import io.annulus.api.Keyspace;
+import io.annulus.api.map.Maps;
+import io.annulus.maps.NodeMaps;
+import io.annulus.spi.map.MapHost;
 import io.annulus.api.Lease;
 import io.annulus.api.Leases;
 import io.annulus.api.bulk.Records;
@@ -40,12 +43,26 @@ final class Callers {
     }
 
     void begin(SimulatedAnnulus node, Keyspace keyspace, Consumer<Keyspace> caller) {
+        BooleanSupplier lives = node.node().loop()::isRunning;
+        begin(node, () -> caller.accept(waiting(Keyspace.class, keyspace, lives)));
+    }
+
+    void beginWithMaps(SimulatedAnnulus node, Consumer<Maps> caller) {
+        begin(node, () -> caller.accept(mapsOf(node)));
+    }
+
+    /** For a caller that has just begun. */
+    Maps mapsOf(SimulatedAnnulus node) {
+        MapHost host = ((MapHost.Source) node.annulus().orElseThrow()).mapHost();
+        return new NodeMaps(waiting(MapHost.class, host, node.node().loop()::isRunning));
+    }
+
+    private void begin(SimulatedAnnulus node, Runnable caller) {
         running.removeIf(Coroutine::hasEnded);
         if (running.size() < MOST) {
-            BooleanSupplier lives = node.node().loop()::isRunning;
-            running.add(Coroutine.begin(stage.world, lives, () -> {
+            running.add(Coroutine.begin(stage.world, node.node().loop()::isRunning, () -> {
                 try {
-                    caller.accept(waiting(Keyspace.class, keyspace, lives));
+                    caller.run();
                 } catch (AnnulusException | CacheException | LockLostException e) {
                     stage.note("a blocking call at " + node.node() + " failed: " + e);
                 }
@@ -90,6 +107,13 @@ final class Callers {
     private Object wrap(Object result, BooleanSupplier lives) {
         if (result instanceof CompletionStage<?> reply) {
             return VirtualFuture.of(stage.world, reply, value -> wrap(value, lives));
+        }
+        if (result instanceof MapHost.Served served) {
+            return new MapHost.Served(
+                    waiting(Keyspace.class, served.keyspace(), lives),
+                    served.types(),
+                    served.defaultTtlMillis(),
+                    served.hasAlteredCopies());
         }
         if (result instanceof Optional<?> optional) {
             return optional.map(value -> wrap(value, lives));

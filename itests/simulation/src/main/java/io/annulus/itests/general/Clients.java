@@ -62,6 +62,8 @@ final class Clients {
         addFor(Ingredient.TYPED_MAP, () -> new MapClients(stage, writes));
         addFor(Ingredient.LOCKS, () -> new LockClients(stage));
         addFor(Ingredient.DEFAULT_CALLS, () -> new EntryClients(stage, linking, () -> hasEnded));
+        addFor(Ingredient.MAPS, () -> new AvailableMapClients(stage));
+        addBlocking(Ingredient.MAPS, ConsistentMapRegister::operate);
         addBlocking(Ingredient.RARE_OPTIONS, DefaultsRegister::operate);
         addBlocking(Ingredient.TYPED_MAP, MapRegister::operate);
         addBlocking(Ingredient.JCACHE, CacheRegister::operate);

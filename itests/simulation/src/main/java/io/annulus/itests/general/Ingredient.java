@@ -105,7 +105,9 @@ public enum Ingredient {
     /** To the end of the run, all background work is held to at most a quarter of its guaranteed rates. */
     FULL_LOAD(Kind.FEATURE, 20),
     /** Clients that use the causal keyspace as a map, without options. */
-    DEFAULT_CALLS(Kind.FEATURE, 35, CAUSAL);
+    DEFAULT_CALLS(Kind.FEATURE, 35, CAUSAL),
+    /** A consistent and an available map, which their first callers create during the run. */
+    MAPS(Kind.FEATURE, 15, LINEARIZABLE);
 
     enum Kind {
         FEATURE,

@@ -85,6 +85,14 @@ final class Upsets {
                 .anyMatch(upset -> upset.keys().test(key));
     }
 
+    /** The first cause that has touched any key of a region after a tick. */
+    Optional<Excuse> anySince(long tick, Region region) {
+        return upsets.stream()
+                .filter(upset -> upset.tick() > tick && upset.region() == region)
+                .map(Upset::cause)
+                .findFirst();
+    }
+
     boolean isQuietSince(long tick) {
         return upsets.isEmpty() || upsets.get(upsets.size() - 1).tick() < tick;
     }
