@@ -5,6 +5,7 @@ import io.annulus.api.Receipt;
 import io.annulus.api.UnavailableException;
 import io.annulus.spi.map.MapHost;
 import io.annulus.spi.map.MapHost.Served;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 
@@ -21,11 +22,12 @@ record MapKeyspace(MapHost host, String name, KeyspaceMode mode, String types) {
 
     /** Repeats an attempt that was not applied, until the time of a call is over. */
     <T> CompletionStage<T> call(BiFunction<Served, Retries, CompletionStage<T>> attempt) {
-        int timeoutMillis = host.find(name)
-                .map(served -> served.keyspace().settings().timeoutMillis())
-                .orElse(DEFAULT_TIMEOUT_MILLIS);
+        Optional<Served> found = host.find(name);
+        int timeoutMillis = found.isPresent() ? found.get().keyspace().settings().timeoutMillis() : DEFAULT_TIMEOUT_MILLIS;
         Retries retries = new Retries(host, Math.min(MOST_MILLIS, TIMEOUTS_PER_CALL * timeoutMillis));
-        return retries.run(() -> attempt.apply(served(), retries));
+        return retries.run(
+                () -> attempt.apply(checked(found.orElseThrow(this::notServed)), retries),
+                () -> attempt.apply(served(), retries));
     }
 
     Served served() {

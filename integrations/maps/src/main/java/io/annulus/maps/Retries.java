@@ -1,5 +1,6 @@
 package io.annulus.maps;
 
+import io.annulus.api.AnnulusException;
 import io.annulus.api.OverloadedException;
 import io.annulus.api.StoreClosedException;
 import io.annulus.api.UnavailableException;
@@ -30,9 +31,14 @@ final class Retries {
 
     /** Repeats an attempt after failures that have changed nothing and may pass. */
     <T> CompletionStage<T> run(Supplier<CompletionStage<T>> attempt) {
+        return run(attempt, attempt);
+    }
+
+    /** The same with another first attempt. */
+    <T> CompletionStage<T> run(Supplier<CompletionStage<T>> first, Supplier<CompletionStage<T>> attempt) {
         try {
-            return attempt.get().exceptionallyCompose(failure -> afterFailure(causeOf(failure), attempt));
-        } catch (UnavailableException | OverloadedException | StoreClosedException e) {
+            return first.get().exceptionallyCompose(failure -> afterFailure(causeOf(failure), attempt));
+        } catch (AnnulusException e) {
             return afterFailure(e, attempt);
         }
     }
@@ -41,7 +47,7 @@ final class Retries {
         return mayPass(cause) ? later(cause, () -> run(attempt)) : CompletableFuture.failedFuture(cause);
     }
 
-    static boolean mayPass(Throwable cause) {
+    private static boolean mayPass(Throwable cause) {
         return cause instanceof UnavailableException
                 || cause instanceof OverloadedException
                 || cause instanceof StoreClosedException;

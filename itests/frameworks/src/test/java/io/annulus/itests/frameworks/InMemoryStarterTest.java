@@ -3,6 +3,8 @@ package io.annulus.itests.frameworks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
+import io.annulus.api.map.Maps;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.springframework.boot.Banner;
@@ -12,6 +14,7 @@ import org.springframework.boot.health.contributor.Status;
 import org.springframework.context.ConfigurableApplicationContext;
 
 @Timeout(150)
+@Tag("slow")
 class InMemoryStarterTest {
 
     @Test
@@ -22,6 +25,7 @@ class InMemoryStarterTest {
             assertEquals(shop.price("tea"), shop.price("tea"));
             assertNotEquals(
                     shop.price("tea"), other.getBean(StarterTest.Shop.class).price("tea"));
+            assertEquals(1L, one.getBean(Maps.class).consistent("stock", String.class, Long.class).merge("tea", 1L, Long::sum));
             assertEquals(
                     Status.UP,
                     one.getBean("annulusHealthIndicator", HealthIndicator.class)

@@ -12,6 +12,9 @@ import io.annulus.api.Lease;
 import io.annulus.api.Leases;
 import io.annulus.api.feed.KeyListener;
 import io.annulus.api.map.Codecs;
+import io.annulus.api.feed.Subscription;
+import io.annulus.api.map.Maps;
+import io.annulus.api.map.SharedMap;
 import io.annulus.api.map.Siblings;
 import io.annulus.api.map.TypedMap;
 import io.annulus.json.JsonCodec;
@@ -48,6 +51,15 @@ public class EverydayIT {
     /** A value of this bundle. */
     public record City(String name, int people) implements Serializable {}
 
+    /** A value that can be created only with its field. */
+    public static final class Shelf {
+        private final List<City> cities;
+
+        Shelf(List<City> cities) {
+            this.cities = cities;
+        }
+    }
+
     @Inject
     private BundleContext context;
 
@@ -66,11 +78,30 @@ public class EverydayIT {
     @Filter(timeout = 60_000)
     private CachingProvider provider;
 
+    @Inject
+    @Filter(timeout = 60_000)
+    private Maps maps;
+
     @Configuration
     public static Option[] stockKaraf() {
         return options(
                 ShortRun.option(),
                 annulus("annulus-json", "annulus-jcache").withKeyspace("copy", KeyspaceMode.LAST_WRITE_WINS));
+    }
+
+    @Test
+    public void aMapStoresTheClassesOfThisBundleAndTheConsoleShowsThem() throws Exception {
+        SharedMap<String, Shelf> shelves = maps.available("shelves", String.class, Shelf.class);
+        BlockingQueue<Object> seen = new LinkedBlockingQueue<>();
+        List<City> cities = List.of(new City("Porto", 232_000));
+
+        Subscription listening = shelves.listen((key, shelf) -> seen.add(shelf.orElseThrow().cities));
+        shelves.put("north", new Shelf(cities));
+
+        assertEquals(cities, seen.poll(30, TimeUnit.SECONDS));
+        listening.close();
+        assertEquals("{\"cities\":[{\"name\":\"Porto\",\"people\":232000}]}\n", run("kv:get -k shelves north"));
+        assertEquals(Long.valueOf(1), maps.consistent("visits", String.class, Long.class).merge("Porto", 1L, Long::sum));
     }
 
     @Test
