@@ -89,6 +89,7 @@ final class OpenKeyspace {
     private Optional<Completion<Keyspace>> opener = Optional.empty();
     private Optional<StoreKeyspace> handle = Optional.empty();
     private Optional<KeyspaceDefinition> installed = Optional.empty();
+    private Optional<Map.Entry<Definition, KeyspaceDefinition>> parsed = Optional.empty();
     private Optional<Shape> prepared = Optional.empty();
 
     /** The generation in which the table was found to have records, so that it cannot take another mode or a greatest TTL. */
@@ -276,12 +277,16 @@ final class OpenKeyspace {
     private KeyspaceDefinition wanted(Definition definition) {
         KeyspaceSchema terms =
                 agreed().isPresent() ? definition.inForce(ring().orElseThrow(), name) : definition.terms();
-        return file.orElseGet(() -> KeyspaceDefinition.created(
-                        name,
-                        definition
-                                .withDefaults(definition.defaults().or(() -> defaults))
-                                .defaultValues(name)))
+        return file.orElseGet(() -> withoutFile(definition.withDefaults(definition.defaults().or(() -> defaults))))
                 .under(terms, definition.boundedSince(), definition.maxTtl(generation()));
+    }
+
+    /** Kept, because every vote updates every keyspace, and parsing its settings would be most of that work. */
+    private KeyspaceDefinition withoutFile(Definition definition) {
+        if (parsed.filter(known -> known.getKey().equals(definition)).isEmpty()) {
+            parsed = Optional.of(Map.entry(definition, KeyspaceDefinition.created(name, definition.defaultValues(name))));
+        }
+        return parsed.get().getValue();
     }
 
     /** A sole member on a copied directory starts no vote, and has nobody to disagree with. */
