@@ -1,8 +1,8 @@
 package io.annulus.benchmarks.scale;
 
 import io.annulus.api.map.Maps;
-import io.annulus.rig.process.LocalCluster;
 import io.annulus.benchmarks.harness.ScaleRow;
+import io.annulus.rig.process.LocalCluster;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
@@ -104,7 +104,13 @@ public final class ManyMaps {
     private static double idleCores() throws InterruptedException {
         Duration before = ProcessHandle.current().info().totalCpuDuration().orElseThrow();
         Thread.sleep(REST.toMillis());
-        return (double) ProcessHandle.current().info().totalCpuDuration().orElseThrow().minus(before).toNanos() / REST.toNanos();
+        return (double) ProcessHandle.current()
+                        .info()
+                        .totalCpuDuration()
+                        .orElseThrow()
+                        .minus(before)
+                        .toNanos()
+                / REST.toNanos();
     }
 
     private static long liveBytes() {

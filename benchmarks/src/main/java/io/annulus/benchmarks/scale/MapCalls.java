@@ -3,9 +3,9 @@ package io.annulus.benchmarks.scale;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.annulus.api.Keyspace;
+import io.annulus.benchmarks.harness.ScaleRow;
 import io.annulus.embedded.AnnulusNode;
 import io.annulus.rig.process.LocalCluster;
-import io.annulus.benchmarks.harness.ScaleRow;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -52,8 +52,10 @@ public final class MapCalls {
             AnnulusNode node = nodes.embedded(0);
             MapCalls calls = new MapCalls(pool, threads, Integer.parseInt(arguments[1]));
             List<Pair> pairs = new ArrayList<>();
-            pairs.addAll(calls.pairsOf("available", node.maps().available("available", String.class, String.class), node));
-            pairs.addAll(calls.pairsOf("consistent", node.maps().consistent("consistent", String.class, String.class), node));
+            pairs.addAll(
+                    calls.pairsOf("available", node.maps().available("available", String.class, String.class), node));
+            pairs.addAll(calls.pairsOf(
+                    "consistent", node.maps().consistent("consistent", String.class, String.class), node));
             for (Pair pair : pairs) {
                 calls.medianRound(pair);
             }
@@ -71,8 +73,15 @@ public final class MapCalls {
                 new Pair(
                         name + " put",
                         key -> map.put(key, value),
-                        key -> keyspace.put(key.getBytes(UTF_8), value.getBytes(UTF_8)).toCompletableFuture().join()),
-                new Pair(name + " get", map::get, key -> keyspace.get(key.getBytes(UTF_8)).toCompletableFuture().join()));
+                        key -> keyspace.put(key.getBytes(UTF_8), value.getBytes(UTF_8))
+                                .toCompletableFuture()
+                                .join()),
+                new Pair(
+                        name + " get",
+                        map::get,
+                        key -> keyspace.get(key.getBytes(UTF_8))
+                                .toCompletableFuture()
+                                .join()));
     }
 
     private void print(Pair pair) throws InterruptedException, ExecutionException {
@@ -109,7 +118,8 @@ public final class MapCalls {
             return calls;
         };
         long calls = 0;
-        for (Future<Long> done : pool.invokeAll(IntStream.range(0, threads).mapToObj(any -> caller).toList())) {
+        for (Future<Long> done : pool.invokeAll(
+                IntStream.range(0, threads).mapToObj(any -> caller).toList())) {
             calls += done.get();
         }
         return calls * 1e9 / (System.nanoTime() - start);

@@ -277,14 +277,16 @@ final class OpenKeyspace {
     private KeyspaceDefinition wanted(Definition definition) {
         KeyspaceSchema terms =
                 agreed().isPresent() ? definition.inForce(ring().orElseThrow(), name) : definition.terms();
-        return file.orElseGet(() -> withoutFile(definition.withDefaults(definition.defaults().or(() -> defaults))))
+        return file.orElseGet(() -> withoutFile(
+                        definition.withDefaults(definition.defaults().or(() -> defaults))))
                 .under(terms, definition.boundedSince(), definition.maxTtl(generation()));
     }
 
     /** Kept, because every vote updates every keyspace, and parsing its settings would be most of that work. */
     private KeyspaceDefinition withoutFile(Definition definition) {
         if (parsed.filter(known -> known.getKey().equals(definition)).isEmpty()) {
-            parsed = Optional.of(Map.entry(definition, KeyspaceDefinition.created(name, definition.defaultValues(name))));
+            parsed = Optional.of(
+                    Map.entry(definition, KeyspaceDefinition.created(name, definition.defaultValues(name))));
         }
         return parsed.get().getValue();
     }

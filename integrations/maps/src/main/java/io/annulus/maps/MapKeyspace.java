@@ -23,7 +23,8 @@ record MapKeyspace(MapHost host, String name, KeyspaceMode mode, String types) {
     /** Repeats an attempt that was not applied, until the time of a call is over. */
     <T> CompletionStage<T> call(BiFunction<Served, Retries, CompletionStage<T>> attempt) {
         Optional<Served> found = host.find(name);
-        int timeoutMillis = found.isPresent() ? found.get().keyspace().settings().timeoutMillis() : DEFAULT_TIMEOUT_MILLIS;
+        int timeoutMillis =
+                found.isPresent() ? found.get().keyspace().settings().timeoutMillis() : DEFAULT_TIMEOUT_MILLIS;
         Retries retries = new Retries(host, Math.min(MOST_MILLIS, TIMEOUTS_PER_CALL * timeoutMillis));
         return retries.run(
                 () -> attempt.apply(checked(found.orElseThrow(this::notServed)), retries),

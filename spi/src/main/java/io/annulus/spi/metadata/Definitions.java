@@ -28,7 +28,8 @@ public final class Definitions {
             MetadataKey.family("definition/KEYSPACE", new TextCodec<>(Outline::parse, Outline::text));
 
     /** The types of the keys and values of a keyspace that is a shared map. */
-    public static final Family<String, String> MAP_TYPES = MetadataKey.family("map/KEYSPACE", TextCodec.TEXT).restarting(Restarts.NOTHING);
+    public static final Family<String, String> MAP_TYPES =
+            MetadataKey.family("map/KEYSPACE", TextCodec.TEXT).restarting(Restarts.NOTHING);
 
     /** The name of the periods that govern tombstone purge. Their key is in the replication bundle. */
     public static final String RETENTION = "definition-retention";

@@ -52,7 +52,8 @@ public final class RingKeyspaces {
         AgreedValues agreed = AgreedValues.of(ring);
         return Definitions.KEYSPACES.ids(agreed).stream()
                 .filter(isLeftOut.negate())
-                .map(name -> settingsOf(ring, name, Definitions.KEYSPACES.get(agreed, name).orElseThrow()))
+                .map(name -> settingsOf(
+                        ring, name, Definitions.KEYSPACES.get(agreed, name).orElseThrow()))
                 .toList();
     }
 

@@ -31,22 +31,32 @@ class ReadmeExampleTest {
     final AnnulusExtension annulus = AnnulusExtension.cluster(3);
 
     @Test
-    void theExampleIsShortAndRuns(TestCluster cluster, @TempDir Path folder) throws IOException, ReflectiveOperationException {
+    void theExampleIsShortAndRuns(TestCluster cluster, @TempDir Path folder)
+            throws IOException, ReflectiveOperationException {
         Matcher block = Pattern.compile("(?s)```java\n(.*?)```").matcher(Files.readString(Path.of("../../README.md")));
-        assertTrue(block.find() && block.group(1).lines().count() < 10, "The README has no example of under ten lines.");
+        assertTrue(
+                block.find() && block.group(1).lines().count() < 10, "The README has no example of under ten lines.");
         Path source = Files.writeString(folder.resolve("Shop.java"), IMPORTS + block.group(1));
         ByteArrayOutputStream messages = new ByteArrayOutputStream();
-        int status = ToolProvider.getSystemJavaCompiler().run(null, messages, messages, "-proc:none", source.toString());
+        int status =
+                ToolProvider.getSystemJavaCompiler().run(null, messages, messages, "-proc:none", source.toString());
         assertEquals(0, status, messages.toString(UTF_8));
 
-        try (URLClassLoader loader = new URLClassLoader(new URL[] {folder.toUri().toURL()}, Maps.class.getClassLoader())) {
+        try (URLClassLoader loader =
+                new URLClassLoader(new URL[] {folder.toUri().toURL()}, Maps.class.getClassLoader())) {
             loader.loadClass("Shop").getConstructor(Maps.class).newInstance(cluster.maps(1));
             loader.loadClass("Shop").getConstructor(Maps.class).newInstance(cluster.maps(2));
 
-            assertEquals(2L, cluster.maps(3).consistent("stock", String.class, Long.class).get("tea"));
+            assertEquals(
+                    2L,
+                    cluster.maps(3)
+                            .consistent("stock", String.class, Long.class)
+                            .get("tea"));
             assertEquals(
                     "{ada=Cart[items=[tea]]}",
-                    cluster.maps(3).available("carts", String.class, loader.loadClass("Shop$Cart")).toString());
+                    cluster.maps(3)
+                            .available("carts", String.class, loader.loadClass("Shop$Cart"))
+                            .toString());
         }
     }
 }

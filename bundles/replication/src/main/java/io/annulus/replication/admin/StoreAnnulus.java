@@ -53,14 +53,12 @@ import io.annulus.spi.map.MapHost;
 import io.annulus.spi.metadata.Generation;
 import io.annulus.spi.runtime.Completion;
 import io.annulus.spi.storage.StorageEngine;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
@@ -345,9 +343,7 @@ public final class StoreAnnulus implements Annulus, Monitored, MapHost.Source {
 
     @Override
     public List<MapLosses> mapLosses() {
-        return keyspaces.names().stream()
-                .map(clients.lostUpdates()::of)
-                .toList();
+        return keyspaces.names().stream().map(clients.lostUpdates()::of).toList();
     }
 
     @Override
@@ -432,7 +428,10 @@ public final class StoreAnnulus implements Annulus, Monitored, MapHost.Source {
 
     /** The name of the function that merges siblings of a keyspace that this node serves; empty text for none. */
     public String mergeOf(String keyspace) {
-        return keyspaces.find(keyspace).map(served -> ((StoreKeyspace) served).merge()).orElse("");
+        return keyspaces
+                .find(keyspace)
+                .map(served -> ((StoreKeyspace) served).merge())
+                .orElse("");
     }
 
     /** Called on the event loop. */

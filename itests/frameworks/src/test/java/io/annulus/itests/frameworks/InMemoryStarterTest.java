@@ -25,7 +25,11 @@ class InMemoryStarterTest {
             assertEquals(shop.price("tea"), shop.price("tea"));
             assertNotEquals(
                     shop.price("tea"), other.getBean(StarterTest.Shop.class).price("tea"));
-            assertEquals(1L, one.getBean(Maps.class).consistent("stock", String.class, Long.class).merge("tea", 1L, Long::sum));
+            assertEquals(
+                    1L,
+                    one.getBean(Maps.class)
+                            .consistent("stock", String.class, Long.class)
+                            .merge("tea", 1L, Long::sum));
             assertEquals(
                     Status.UP,
                     one.getBean("annulusHealthIndicator", HealthIndicator.class)

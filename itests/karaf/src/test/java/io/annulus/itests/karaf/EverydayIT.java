@@ -11,8 +11,8 @@ import io.annulus.api.KeyspaceMode;
 import io.annulus.api.Lease;
 import io.annulus.api.Leases;
 import io.annulus.api.feed.KeyListener;
-import io.annulus.api.map.Codecs;
 import io.annulus.api.feed.Subscription;
+import io.annulus.api.map.Codecs;
 import io.annulus.api.map.Maps;
 import io.annulus.api.map.SharedMap;
 import io.annulus.api.map.Siblings;
@@ -101,7 +101,9 @@ public class EverydayIT {
         assertEquals(cities, seen.poll(30, TimeUnit.SECONDS));
         listening.close();
         assertEquals("{\"cities\":[{\"name\":\"Porto\",\"people\":232000}]}\n", run("kv:get -k shelves north"));
-        assertEquals(Long.valueOf(1), maps.consistent("visits", String.class, Long.class).merge("Porto", 1L, Long::sum));
+        assertEquals(
+                Long.valueOf(1),
+                maps.consistent("visits", String.class, Long.class).merge("Porto", 1L, Long::sum));
     }
 
     @Test

@@ -74,7 +74,8 @@ final class AvailableMapClients implements Workload {
             } else if (choice == 7) {
                 listen(map);
             } else {
-                Blocking.await(map.getAsync(stage.oneIn(2) ? pair.added : pair.overwritten)).ifPresent(this::judgeOrigin);
+                Blocking.await(map.getAsync(stage.oneIn(2) ? pair.added : pair.overwritten))
+                        .ifPresent(this::judgeOrigin);
             }
         });
     }
@@ -95,9 +96,15 @@ final class AvailableMapClients implements Workload {
         try {
             write(value, () -> {
                 if (stage.oneIn(2)) {
-                    Blocking.await(value.equals(ABSENT) ? map.removeAsync(pair.overwritten) : map.putAsync(pair.overwritten, value));
+                    Blocking.await(
+                            value.equals(ABSENT)
+                                    ? map.removeAsync(pair.overwritten)
+                                    : map.putAsync(pair.overwritten, value));
                 } else {
-                    Optional.ofNullable(value.equals(ABSENT) ? map.remove(pair.overwritten) : map.put(pair.overwritten, value))
+                    Optional.ofNullable(
+                                    value.equals(ABSENT)
+                                            ? map.remove(pair.overwritten)
+                                            : map.put(pair.overwritten, value))
                             .ifPresent(this::judgeOrigin);
                 }
             });
@@ -110,12 +117,14 @@ final class AvailableMapClients implements Workload {
 
     private void add(SharedMap<String, String> map, Pair pair) {
         String value = newValue();
-        write(value, () -> Blocking.await(map.mergeAsync(pair.added, value, (old, own) -> {
-            if (Union.parts(old).anyMatch(own::equals)) {
-                stage.violation("miscounted", "an available map applied the merge of " + own + " twice");
-            }
-            return Union.of(old, own);
-        })));
+        write(
+                value,
+                () -> Blocking.await(map.mergeAsync(pair.added, value, (old, own) -> {
+                    if (Union.parts(old).anyMatch(own::equals)) {
+                        stage.violation("miscounted", "an available map applied the merge of " + own + " twice");
+                    }
+                    return Union.of(old, own);
+                })));
         pair.owed.add(value);
     }
 
@@ -135,7 +144,8 @@ final class AvailableMapClients implements Workload {
     private void listen(SharedMap<String, String> map) {
         try (Subscription subscription = map.listen((key, value) -> value.ifPresent(this::judgeOrigin))) {
             Coroutine.pause(LISTEN);
-            stage.note("a listener of an available map ends: " + subscription.ended().toCompletableFuture().isDone());
+            stage.note("a listener of an available map ends: "
+                    + subscription.ended().toCompletableFuture().isDone());
         }
     }
 
@@ -148,13 +158,16 @@ final class AvailableMapClients implements Workload {
     private void judgeOrigin(String value) {
         Union.parts(value)
                 .filter(part -> !written.contains(part))
-                .forEach(part -> stage.violation("origin", "an available map shows " + part + ", whose write was refused"));
+                .forEach(part ->
+                        stage.violation("origin", "an available map shows " + part + ", whose write was refused"));
     }
 
     /** A write that one node took alone reaches the others in the end, so a wrong result is read again. */
     @Override
     public List<String> missing() {
-        List<Pair> open = pairs.stream().filter(pair -> pair.fault.isPresent() && excuseOf(pair).isEmpty()).toList();
+        List<Pair> open = pairs.stream()
+                .filter(pair -> pair.fault.isPresent() && excuseOf(pair).isEmpty())
+                .toList();
         for (Region region : stage.regions) {
             List<Pair> own = open.stream().filter(pair -> pair.region == region).toList();
             own.stream().findFirst().ifPresent(first -> begin(first, map -> own.forEach(pair -> judgeEnd(map, pair))));
@@ -167,8 +180,10 @@ final class AvailableMapClients implements Workload {
         Set<String> sum = Union.parts(map.getOrDefault(pair.added, ABSENT)).collect(Collectors.toSet());
         judgeOrigin(last);
         sum.forEach(this::judgeOrigin);
-        boolean isRight = (last.equals(pair.lastAcknowledged) || pair.lastValues.contains(last)) && sum.containsAll(pair.owed);
-        pair.fault = Optional.of(pair.overwritten + " = " + last + " after " + pair.lastAcknowledged + ", and " + pair.added + " = " + sum + " after " + pair.owed)
+        boolean isRight =
+                (last.equals(pair.lastAcknowledged) || pair.lastValues.contains(last)) && sum.containsAll(pair.owed);
+        pair.fault = Optional.of(pair.overwritten + " = " + last + " after " + pair.lastAcknowledged + ", and "
+                        + pair.added + " = " + sum + " after " + pair.owed)
                 .filter(any -> !isRight);
     }
 

@@ -1,10 +1,8 @@
 package io.annulus.itests.general;
 
-import io.annulus.api.map.Codecs;
 import io.annulus.api.map.ConsistentMap;
 import io.annulus.internal.task.Blocking;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 
@@ -31,14 +29,16 @@ final class ConsistentMapRegister {
             case 5 -> turn.writeIf(turn.likely, fresh, () -> map.replace(key, turn.likely, fresh));
             case 6 -> turn.writeIf(turn.likely, null, () -> map.remove(key, turn.likely));
             case 7, 8 -> turn.update(function -> map.compute(key, (same, old) -> function.apply(old)));
-            case 9 -> turn.update(function -> Blocking.await(map.computeAsync(key, (same, old) -> function.apply(old))));
+            case 9 ->
+                turn.update(function -> Blocking.await(map.computeAsync(key, (same, old) -> function.apply(old))));
             case 10 -> turn.write(fresh, () -> map.putAll(Map.of(key, fresh)));
             case 11 -> turn.write(fresh, () -> Blocking.await(map.putAsync(key, fresh, LONG)));
-            case 12 -> turn.read(() -> map.entrySet().stream()
-                    .filter(entry -> entry.getKey().equals(key))
-                    .map(Map.Entry::getValue)
-                    .findAny()
-                    .orElse(null));
+            case 12 ->
+                turn.read(() -> map.entrySet().stream()
+                        .filter(entry -> entry.getKey().equals(key))
+                        .map(Map.Entry::getValue)
+                        .findAny()
+                        .orElse(null));
             default -> turn.read(() -> map.get(key));
         }
     }

@@ -43,9 +43,8 @@ final class ArcRun {
     private boolean hasOwners(Token token, Set<?> owners) {
         return node.ring()
                 .placeAgain(keyspace, token)
-                .filter(next -> isPlain(next)
-                        && next.readers().size() == owners.size()
-                        && owners.containsAll(next.readers()))
+                .filter(next ->
+                        isPlain(next) && next.readers().size() == owners.size() && owners.containsAll(next.readers()))
                 .isPresent();
     }
 
