@@ -68,7 +68,7 @@ public final class RespServer implements AutoCloseable {
             throw new UncheckedIOException(
                     "Cannot listen for Redis clients on " + config.address().getHostString() + ":"
                             + config.address().getPort() + ": " + e.getMessage()
-                            + ". Change host or port in annulus.resp.",
+                            + ". Make that address available, or change host or port in annulus.resp.",
                     e);
         }
     }

@@ -1,20 +1,15 @@
 package io.annulus.resp.osgi;
 
 import io.annulus.api.Annulus;
-import io.annulus.api.admin.Problem;
 import io.annulus.internal.task.ClassLoaders;
 import io.annulus.resp.RespServer;
 import io.annulus.spi.resp.ScriptEngine;
-import io.annulus.spi.runtime.NodeRuntime;
-import io.annulus.spi.text.EscapedLog;
 import io.annulus.support.config.Setting;
 import io.annulus.support.config.Values;
 import io.annulus.support.config.keys.RespKeys;
 import io.annulus.support.config.system.KarafValues;
 import io.annulus.support.osgi.NodePart;
 import io.annulus.support.osgi.Resources;
-import java.io.UncheckedIOException;
-import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.osgi.service.component.annotations.Component;
@@ -22,20 +17,14 @@ import org.osgi.service.component.annotations.ConfigurationPolicy;
 import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicyOption;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-/** Listens while the node runs. A port that cannot open leaves the node serving. */
+/** Listens while the node runs. A port that cannot open leaves the node serving, and is retried like any part. */
 @Component(
         immediate = true,
         service = {},
         configurationPid = "annulus.resp",
         configurationPolicy = ConfigurationPolicy.OPTIONAL)
 public final class RespComponent extends NodePart {
-    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(RespComponent.class));
-
-    @Reference
-    private NodeRuntime runtime;
 
     @Reference
     private Annulus annulus;
@@ -49,17 +38,9 @@ public final class RespComponent extends NodePart {
 
     @Override
     protected void open(Resources resources, Map<String, Object> properties) {
-        try {
-            Values values = KarafValues.unchecked(RespKeys.FILE, properties).validated();
-            if (values.get(RespKeys.PORT) != 0) {
-                listen(resources, values);
-            }
-        } catch (IllegalArgumentException | UncheckedIOException e) {
-            String message =
-                    "The Redis port is closed until annulus.resp changes or the bundle io.annulus.resp restarts. "
-                            + e.getMessage();
-            LOG.error("{}", message);
-            resources.onClose(runtime.problems().add(() -> List.of(Problem.degraded("resp", message)))::cancel);
+        Values values = KarafValues.unchecked(RespKeys.FILE, properties).validated();
+        if (values.get(RespKeys.PORT) != 0) {
+            listen(resources, values);
         }
     }
 
