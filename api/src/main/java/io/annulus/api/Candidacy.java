@@ -7,7 +7,7 @@ import org.osgi.annotation.versioning.ProviderType;
 @ProviderType
 public interface Candidacy {
     /**
-     * Ends the offer. A running singleton is stopped on the calling thread, and then its lease is released.
+     * Ends the offer. A running singleton is stopped on the calling thread, and its lease is released once its start has returned.
      *
      * @return completes with whether a lease was released; after a failure the lease expires by itself
      */

@@ -6,8 +6,9 @@ import org.osgi.annotation.versioning.ConsumerType;
  * Work that runs on one node of the cluster at a time. In OSGi, register it on each node as a service with the properties {@code kv.keyspace}
  * and {@value #NAME}; in plain Java, pass it to {@link Leases#run}.
  *
- * <p>The two methods may take long, because the lease is renewed meanwhile; a withdrawal waits for them. They are called in turns, with one exception: if the
- * lease is lost while {@link #start} runs, {@link #stop} is called at once on another thread, and again after the start has returned.
+ * <p>The two methods may take long, because the lease is renewed meanwhile. They are called in turns, unless the lease is lost or must be given up while
+ * {@link #start} runs. Then {@link #stop} is called on another thread, and again after the start has returned. After a loss that happens at once, and
+ * otherwise after a second. So a start may do the work itself until it is stopped.
  */
 @ConsumerType
 public interface Singleton {

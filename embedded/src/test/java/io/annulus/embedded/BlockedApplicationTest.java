@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.annulus.api.Candidacy;
 import io.annulus.api.Keyspace;
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.Lease;
@@ -15,6 +16,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -26,6 +28,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Leases and watches on a real node whose application blocks. {@code -Dannulus.watch.millis=1000} also limits the delay of a watch. */
@@ -96,6 +99,18 @@ class BlockedApplicationTest {
     }
 
     @Test
+    @Timeout(value = 90, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void aWithdrawalStopsASingletonThatWorksInItsStartAndReleasesItsLeaseAfterThat() throws Exception {
+        CompletionStage<Boolean> released = startSlowSingleton(LEASE).withdraw();
+
+        assertEquals("stop", calls.poll(30, TimeUnit.SECONDS));
+        assertEquals(1, keyspace.leases().list().toCompletableFuture().join().size());
+        release.complete(null);
+        assertTrue(released.toCompletableFuture().get(30, TimeUnit.SECONDS));
+        assertEquals(List.of("stop"), List.copyOf(calls));
+    }
+
+    @Test
     void aDrainRenewsALeaseWhileItsHolderEndsItsWork() throws Exception {
         Duration duration = Duration.ofSeconds(2);
         Lease lease = keyspace.leases()
@@ -117,8 +132,8 @@ class BlockedApplicationTest {
         assertTrue(lease.renew().toCompletableFuture().join());
     }
 
-    private void startSlowSingleton(Duration duration) throws InterruptedException {
-        keyspace.leases().run("report", "me", duration, new Singleton() {
+    private Candidacy startSlowSingleton(Duration duration) throws InterruptedException {
+        Candidacy candidacy = keyspace.leases().run("report", "me", duration, new Singleton() {
             @Override
             public void start(long token) {
                 calls.add("start");
@@ -131,5 +146,6 @@ class BlockedApplicationTest {
             }
         });
         assertEquals("start", calls.poll(60, TimeUnit.SECONDS));
+        return candidacy;
     }
 }

@@ -42,6 +42,13 @@ final class SingletonRunner implements Candidacy {
     void compete() {
         term = Optional.empty();
         if (isOver()) {
+            if (!isWithdrawn && key.access().isClosed()) {
+                LOG.warn(
+                        "Singleton '{}' no longer competes on this node, because its bundle lost the service of keyspace '{}'."
+                                + " Offer it again, or register it as a Singleton service.",
+                        key.name(),
+                        key.keyspaceName());
+            }
             return;
         }
         if (key.leases().isDraining()) {

@@ -1,12 +1,15 @@
 package io.annulus.replication.consensus.lease;
 
 import io.annulus.api.Singleton;
+import io.annulus.internal.task.Waits;
 import io.annulus.spi.health.Callbacks;
 import io.annulus.spi.runtime.Cancellable;
 import io.annulus.spi.text.EscapedLog;
 import io.annulus.support.loop.MachineState;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -16,6 +19,9 @@ import org.slf4j.LoggerFactory;
  */
 final class SingletonTerm {
     private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(SingletonTerm.class));
+
+    /** How long a resignation waits for a running start before it calls the stop. */
+    private static final long START_MILLIS = 1_000;
 
     private enum State implements MachineState<State> {
         /** The singleton has not been called. */
@@ -43,8 +49,11 @@ final class SingletonTerm {
     private final CompletableFuture<Void> started = new CompletableFuture<>();
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
 
-    /** Only a holder of {@link #starting} ends the first two states, and only a holder of the term's monitor the third. */
+    /** Only a holder of {@link #starting} ends the second state, and only a holder of the term's monitor the others. */
     private volatile State state = State.GRANTED;
+
+    /** Guarded by the term's monitor. */
+    private boolean wasStoppedDuringStart;
 
     SingletonTerm(HeldLease lease, Singleton singleton) {
         this.lease = lease;
@@ -72,18 +81,44 @@ final class SingletonTerm {
         return lease.key().node().now() - grantedNanos;
     }
 
-    /** Waits for a running start, stops the singleton, and then releases the lease. */
+    /**
+     * Stops the singleton, and then releases the lease. A start that does not return soon may be waiting for the stop, so it gets one meanwhile. Its
+     * lease is kept until it has returned, because its work may still run.
+     */
     CompletionStage<Boolean> resign() {
-        synchronized (starting) {
-            if (state == State.STARTING) {
-                // Called by the start itself, which must not wait for its own end.
-                started.thenRun(this::resign);
-                return CompletableFuture.completedFuture(false);
-            }
-            if (state == State.GRANTED) {
-                state = state.to(State.OVER);
-            }
+        if (Thread.holdsLock(starting)) {
+            // Called by the start itself, which must not wait for its own end.
+            started.thenRun(this::release);
+            return CompletableFuture.completedFuture(false);
         }
+        if (preventStart() || returnsSoon()) {
+            return release();
+        }
+        stopDuringStart();
+        return started.thenCompose(any -> release());
+    }
+
+    /** Returns false if the start is running. */
+    private synchronized boolean preventStart() {
+        if (state == State.GRANTED) {
+            state = state.to(State.OVER);
+        }
+        return state != State.STARTING;
+    }
+
+    private boolean returnsSoon() {
+        try {
+            Waits.get(started, START_MILLIS);
+            return true;
+        } catch (ExecutionException | TimeoutException e) {
+            LOG.info(
+                    "Singleton '{}' is stopped while its start is still running.",
+                    lease.key().name());
+            return false;
+        }
+    }
+
+    private CompletionStage<Boolean> release() {
         stop();
         CompletionStage<Boolean> released = lease.release();
         ended.complete(null);
@@ -120,17 +155,21 @@ final class SingletonTerm {
         return state == State.STARTING;
     }
 
-    /** Another node will not wait for a start that is still running. That start may yet begin the work, so a second stop follows it. */
+    /** Another node will not wait for a start that is still running. */
     private void lose() {
-        synchronized (this) {
-            if (state == State.STARTING) {
-                callStop();
-            }
-        }
+        stopDuringStart();
         started.thenRun(() -> {
             stop();
             ended.complete(null);
         });
+    }
+
+    /** That start may yet begin the work, so a second stop follows it. */
+    private synchronized void stopDuringStart() {
+        if (state == State.STARTING && !wasStoppedDuringStart) {
+            wasStoppedDuringStart = true;
+            callStop();
+        }
     }
 
     private synchronized void stop() {
