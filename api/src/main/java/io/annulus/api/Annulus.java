@@ -106,7 +106,7 @@ public interface Annulus {
     List<ClientFigures> clients();
 
     /**
-     * Prepares this node for shutdown: it refuses new operations, finishes those in flight, unregisters the keyspaces, delivers its hints
+     * Prepares this node for shutdown: it unregisters the keyspace services, refuses new operations, finishes those in flight, delivers its hints
      * and flushes its memtables. It remains a replica. Completes when the node is ready to stop.
      *
      * @param timeoutMillis the time limit for operations and hinted handoff, without the flush; 1 to 600000

@@ -19,9 +19,9 @@ public record DrainStatus(Phase phase, int operations, long hints, String proble
     public enum Phase {
         /** The node is not draining, and serves. */
         NONE,
-        /** It refuses new operations, and finishes those in flight. */
+        /** It unregisters its keyspace services, then refuses new operations, and finishes those in flight. */
         OPERATIONS,
-        /** It has unregistered its keyspaces, and delivers its hints. */
+        /** It delivers its hints. */
         HINTS,
         /** It flushes its memtables, so that the next start has little commit log to replay. */
         FLUSH,

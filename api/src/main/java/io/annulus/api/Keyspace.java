@@ -27,7 +27,7 @@ import org.osgi.annotation.versioning.ProviderType;
 
 /**
  * A map from byte-array keys to byte-array values, each stored on N replicas. In OSGi it is a service that matches
- * {@code (kv.keyspace=NAME)}, registered while the node serves. {@link io.annulus.api.map.TypedMap} offers a blocking, typed view.
+ * {@code (kv.keyspace=NAME)}, registered from its first quorum until the node stops. {@link io.annulus.api.map.TypedMap} offers a blocking, typed view.
  *
  * <p>It is thread-safe, and no call blocks. An invalid argument throws an {@link IllegalArgumentException} that names the value. Other
  * failures complete the stage with an {@link AnnulusException}, which says whether the operation may have been applied and carries the

@@ -5,7 +5,6 @@ import io.annulus.replication.node.context.KeyspaceRules;
 import io.annulus.replication.node.context.MaxTtl;
 import io.annulus.replication.schema.Definition;
 import io.annulus.replication.schema.KeyspaceSchema;
-import io.annulus.spi.storage.TableSpec;
 import io.annulus.support.config.KeyspaceValues;
 import io.annulus.support.config.Values;
 import java.util.List;
@@ -78,12 +77,5 @@ public record KeyspaceDefinition(
                         maxTtl),
                 terms.merge(),
                 source);
-    }
-
-    /** Whether another differs in nothing but its source and what concerns only the storage engine. */
-    boolean servesAs(KeyspaceDefinition other) {
-        return TableSpec.differOnlyInOptions(settings, other.settings)
-                && rules.equals(other.rules)
-                && merge.equals(other.merge);
     }
 }

@@ -121,15 +121,19 @@ final class OpenKeyspaces implements LocalKeyspaces {
         }
     }
 
-    /** Replaces a file by one that differs only in what concerns the storage engine. Returns whether it does. */
+    /** Replaces a file by one with the same name and mode. Returns whether it does. */
     boolean retune(Keyspace served, KeyspaceDefinition next) {
         Optional<OpenKeyspace> keyspace = Optional.ofNullable(
                         open.get(next.settings().name()))
                 .filter(found -> found.hasHandle(served)
-                        && found.file().filter(next::servesAs).isPresent());
+                        && found.file()
+                                .filter(own ->
+                                        own.settings().mode() == next.settings().mode())
+                                .isPresent());
         keyspace.ifPresent(found -> {
             found.replaceFile(next);
             update(List.of(found));
+            keeper.onFile();
         });
         return keyspace.isPresent();
     }

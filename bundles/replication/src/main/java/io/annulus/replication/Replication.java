@@ -8,6 +8,7 @@ import io.annulus.api.DrainStatus;
 import io.annulus.api.Keyspace;
 import io.annulus.api.type.MergeFunction;
 import io.annulus.api.type.MergeLaws;
+import io.annulus.replication.admin.Drain;
 import io.annulus.replication.admin.StoreAnnulus;
 import io.annulus.replication.keyspace.StoreKeyspace;
 import io.annulus.replication.keyspace.operation.MergeFunctions;
@@ -17,12 +18,16 @@ import io.annulus.replication.node.context.NodeContext;
 import io.annulus.replication.schema.Definition;
 import io.annulus.replication.schema.KeyspaceSchema;
 import io.annulus.spi.health.Callbacks;
+import io.annulus.spi.metadata.Generation;
 import io.annulus.spi.region.RegionHost;
 import io.annulus.spi.repair.StaleRecords;
+import io.annulus.spi.ring.AgreedValues;
 import io.annulus.spi.runtime.Cancellable;
 import io.annulus.spi.runtime.Completion;
 import io.annulus.support.config.Values;
 import io.annulus.support.config.keys.ClientKeys;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -113,10 +118,10 @@ public final class Replication {
     }
 
     /**
-     * Changes compression, filters, tuning and source of a keyspace while its handles and operations go on. Any thread.
+     * Replaces this node's configuration of a keyspace while its handles, operations and watches go on. Any thread.
      *
      * @param served as {@link #openKeyspace} gave it
-     * @return completes on the event loop; false, with nothing changed, when the keyspace is closed or anything else differs
+     * @return completes on the event loop; false, with nothing changed, when the keyspace is closed, or its name or mode differs
      */
     public CompletableFuture<Boolean> retuneKeyspace(Keyspace served, KeyspaceDefinition next) {
         return CompletableFuture.supplyAsync(() -> keyspaces.retune(served, next), node.loop()::execute);
@@ -140,9 +145,25 @@ public final class Replication {
         return keyspaces.created();
     }
 
-    /** Whether a keyspace is open, and does not wait for the ring to define it. Any thread. */
-    public boolean isDefined(String keyspace) {
-        return annulus.isDefined(keyspace);
+    /** The handles of the keyspaces that are open and not dropped, by name. They may still wait for their definitions. Any thread. */
+    public Map<String, Keyspace> liveKeyspaces() {
+        AgreedValues agreed = node.ring().agreed();
+        Map<String, Keyspace> live = new LinkedHashMap<>();
+        for (String name : annulus.keyspaceSources().keySet()) {
+            if (!Generation.of(agreed, name).isDropped()) {
+                annulus.keyspace(name).ifPresent(handle -> live.put(name, handle));
+            }
+        }
+        return live;
+    }
+
+    /**
+     * Waits, without a time limit, until enough members have answered for a keyspace. Any thread.
+     *
+     * @return completes on the event loop; false if the keyspace or the node has closed first. Cancel it to end the wait.
+     */
+    public CompletableFuture<Boolean> awaitQuorum(String keyspace) {
+        return annulus.servingMembers().awaitQuorum(keyspace);
     }
 
     /** Calls a listener on the event loop when the ring or a keyspace may have changed. Any thread. */
@@ -203,14 +224,9 @@ public final class Replication {
         return path.leases.singletons().expect(keyspace, name);
     }
 
-    /** Whether the node is about to be stopped, so that keyspaces are offered no more. Any thread. */
-    public boolean isWithdrawn() {
-        return path.drain.isWithdrawn();
-    }
-
-    /** Calls a listener on the executor of callbacks when {@link #isWithdrawn} changes. Any thread. */
-    public Cancellable listenWithdrawn(Runnable listener) {
-        return path.drain.listen(listener);
+    /** Has each drain withdraw these services before it refuses calls, until the result is cancelled. Any thread. */
+    public Cancellable withdrawOnDrain(Drain.Services services) {
+        return path.drain.include(services);
     }
 
     /**

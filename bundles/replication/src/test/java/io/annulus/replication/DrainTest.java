@@ -15,10 +15,12 @@ import io.annulus.api.StoreClosedException;
 import io.annulus.api.WriteOptions;
 import io.annulus.api.WriteResult;
 import io.annulus.api.admin.Problem;
+import io.annulus.replication.admin.Drain;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 /** A node that is made ready to be stopped. */
@@ -31,11 +33,48 @@ final class DrainTest {
     private final Host host = cluster.owner(KEY, 0);
     private final Annulus annulus = host.replication.annulus();
     private final Keyspace shop = host.replication.newHandle(host.keyspace(), new Client("com.acme.shop", "1.0.0", 7));
-    private final AtomicInteger told = new AtomicInteger();
+    private final List<String> told = new ArrayList<>();
+    private final CompletableFuture<Boolean> released = new CompletableFuture<>();
+    private final Drain.Services services = new Drain.Services() {
+        @Override
+        public CompletableFuture<?> withdraw() {
+            told.add("withdraw");
+            return released;
+        }
+
+        @Override
+        public void restore() {
+            told.add("restore");
+        }
+    };
 
     @Test
-    void whatIsUnderWayEndsBeforeKeyspacesAreWithdrawn() {
-        host.replication.listenWithdrawn(told::incrementAndGet);
+    void callsWorkUntilTheUsersOfTheServicesHaveLetGo() {
+        host.replication.withdrawOnDrain(services);
+
+        CompletionStage<DrainStatus> drain = annulus.drain(10_000);
+        cluster.runMillis(1_000);
+
+        assertEquals(List.of("withdraw"), told);
+        assertFalse(annulus.status().serving());
+        cluster.await(shop.put(KEY, bytes("last")));
+        released.complete(true);
+        assertEquals(new DrainStatus(Phase.DONE, 0, 0, ""), cluster.await(drain));
+        cluster.failure(StoreClosedException.class, shop.get(KEY));
+    }
+
+    @Test
+    void aUserThatNeverLetsGoIsReportedAndRefused() {
+        host.replication.withdrawOnDrain(services);
+
+        DrainStatus end = cluster.await(annulus.drain(2_000));
+
+        assertEquals(new DrainStatus(Phase.DONE, 0, 0, "a bundle did not release its services in time"), end);
+        cluster.failure(StoreClosedException.class, shop.get(KEY));
+    }
+
+    @Test
+    void operationsInFlightEndWhileNewOnesAreRefused() {
         cluster.owner(KEY, 2).node.pause(Duration.ofMillis(500));
         CompletionStage<WriteResult> put = shop.put(KEY, bytes("a"), WriteOptions.acks(3));
         cluster.runMillis(10);
@@ -43,7 +82,6 @@ final class DrainTest {
         cluster.runMillis(100);
         assertEquals(Phase.OPERATIONS, annulus.drainStatus().phase());
         assertEquals(1, annulus.drainStatus().operations());
-        assertFalse(host.replication.isWithdrawn());
         cluster.failure(StoreClosedException.class, shop.get(KEY));
         cluster.await(host.keyspace().get(KEY));
 
@@ -51,8 +89,6 @@ final class DrainTest {
         DrainStatus end = cluster.await(drain);
 
         assertEquals(new DrainStatus(Phase.DONE, 0, 0, ""), end);
-        assertTrue(host.replication.isWithdrawn());
-        assertEquals(1, told.get());
         assertFalse(annulus.status().serving());
         cluster.failure(StoreClosedException.class, host.keyspace().get(KEY));
         cluster.await(cluster.owner(KEY, 1).keyspace().put(KEY, bytes("b"), WriteOptions.acks(3)));
@@ -114,11 +150,12 @@ final class DrainTest {
 
     @Test
     void itIsTakenBack() {
-        host.replication.listenWithdrawn(told::incrementAndGet);
+        host.replication.withdrawOnDrain(services);
+        released.complete(true);
         cluster.await(annulus.drain(1_000));
         annulus.undoDrain();
         cluster.runMillis(10);
-        assertEquals(2, told.get());
+        assertEquals(List.of("withdraw", "restore"), told);
         assertEquals(DrainStatus.NONE, annulus.drainStatus());
         assertTrue(annulus.status().serving());
         cluster.await(shop.put(KEY, bytes("a")));

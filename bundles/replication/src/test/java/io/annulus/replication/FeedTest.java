@@ -10,6 +10,7 @@ import io.annulus.api.Keyspace;
 import io.annulus.api.KeyspaceMode;
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.ReadResult;
+import io.annulus.api.StoreClosedException;
 import io.annulus.api.UnavailableException;
 import io.annulus.api.WriteOptions;
 import io.annulus.api.cluster.MemberStatus;
@@ -18,6 +19,7 @@ import io.annulus.api.feed.FeedCursor;
 import io.annulus.api.feed.KeyListener;
 import io.annulus.api.feed.Subscription;
 import io.annulus.api.ring.Token;
+import io.annulus.replication.keyspace.feed.KeptSubscriptions;
 import io.annulus.replication.keyspace.feed.RegisteredFeed;
 import io.annulus.replication.node.context.KeyspaceRules;
 import io.annulus.replication.node.context.MaxTtl;
@@ -59,6 +61,45 @@ class FeedTest {
         assertEquals(List.of("a=2", "before="), poll());
         assertEquals(List.of(), poll());
         cluster.settle();
+    }
+
+    @Test
+    void keptSubscriptionsGetWhatChangedWhileTheyHadNoHandle() {
+        List<String> watched = new ArrayList<>();
+        List<String> followed = new ArrayList<>();
+        KeptSubscriptions kept = new KeptSubscriptions("bundle shop", "fed");
+        kept.resume(handles.get(0));
+        Subscription watch = kept.watch(
+                bytes("a"), (key, now) -> watched.add(text(now.value().orElse(new byte[0]))));
+        kept.follow(FeedCursor.now(), (key, now) -> followed.add(text(key)));
+        kept.watch(bytes("a"), (key, now) -> {}).close();
+        cluster.runMillis(1_000);
+
+        assertEquals(2, kept.suspend());
+        put("a", "1");
+        cluster.runMillis(1_000);
+        assertEquals(List.of(), followed);
+        kept.resume(handles.get(1));
+        cluster.runMillis(1_000);
+
+        assertEquals(List.of("", "1"), watched);
+        assertEquals(List.of("a"), followed);
+        assertFalse(watch.ended().toCompletableFuture().isDone());
+        assertEquals(2, kept.end("it was dropped"));
+        cluster.failure(StoreClosedException.class, watch.ended());
+    }
+
+    @Test
+    void aKeptSubscriptionThatCannotGoOnFails() {
+        KeptSubscriptions kept = new KeptSubscriptions("bundle shop", "fed");
+        kept.resume(handles.get(0));
+        Subscription feed = kept.follow(FeedCursor.now(), (key, now) -> {});
+        kept.suspend();
+
+        kept.resume(cluster.host(0).keyspace());
+
+        cluster.failure(IllegalArgumentException.class, feed.ended());
+        assertEquals(0, kept.suspend());
     }
 
     @Test

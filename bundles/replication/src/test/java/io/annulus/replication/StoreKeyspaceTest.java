@@ -28,6 +28,7 @@ import io.annulus.api.storage.Compression;
 import io.annulus.api.storage.Durability;
 import io.annulus.support.config.Values;
 import io.annulus.support.config.keys.KeyspaceKeys;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -207,11 +208,23 @@ final class StoreKeyspaceTest {
     }
 
     @Test
-    void whatOperationsRelyOnIsNotRetuned() {
+    void aWatchGoesOnThroughAChangeOfDurability() {
+        List<Integer> seen = new ArrayList<>();
+        keyspace.watch(KEY, (key, now) -> seen.add(now.values().size()));
+        cluster.runMillis(100);
+
+        assertTrue(retune(Host.definition(cluster.settings.with(Durability.MEMORY), "", "")));
+        cluster.await(keyspace.put(KEY, KEY));
+        cluster.runMillis(1_000);
+
+        assertEquals(Durability.MEMORY, keyspace.settings().durability());
+        assertEquals(List.of(0, 1), seen);
+    }
+
+    @Test
+    void anotherModeOrAClosedKeyspaceIsNotRetuned() {
         KeyspaceSettings settings = cluster.settings;
-        assertFalse(retune(Host.definition(settings.with(Durability.MEMORY), "", "")));
-        assertFalse(retune(Host.definition(settings, "union", "")));
-        assertFalse(retune(Host.definition(KeyspaceSettings.of("ks", settings.mode(), 1), "", "")));
+        assertFalse(retune(Host.definition(KeyspaceSettings.ofLinearizable("ks", 3), "", "")));
         assertEquals(settings, keyspace.settings());
 
         cluster.await(cluster.owner(KEY, 0).replication.closeKeyspace("ks"));

@@ -23,9 +23,6 @@ import java.util.function.Predicate;
  */
 public final class HealthVerdict {
 
-    /** A node that cannot reach more of the keys than this is most likely cut off, and others serve better. */
-    private static final double MOST_MISSING = 0.5;
-
     private HealthVerdict() {}
 
     /** Why a restart would help. */
@@ -59,7 +56,7 @@ public final class HealthVerdict {
         if (annulus.maintenance().containsKey(self.node())) {
             return List.of("the node is in maintenance; run kv:maintenance off to end it");
         }
-        List<String> failing = notServing(annulus, MOST_MISSING);
+        List<String> failing = notServing(annulus, Quorums.MOST_MISSING);
         if (!failing.isEmpty()) {
             return failing;
         }

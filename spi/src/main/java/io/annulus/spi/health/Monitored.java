@@ -1,7 +1,18 @@
 package io.annulus.spi.health;
 
+import io.annulus.api.cluster.NodeId;
+import java.util.Set;
+
 /** Implemented by a node's {@code Annulus} service, so that an add-on which has only that service can report to the node. */
 public interface Monitored {
 
     ProblemBoard board();
+
+    /**
+     * The members that gossip marks up, but that have not answered for a keyspace when asked. Never waits: the first call for a keyspace
+     * starts the asking, and returns none.
+     */
+    default Set<NodeId> notServing(String keyspace) {
+        return Set.of();
+    }
 }

@@ -49,6 +49,13 @@ public record Owners(Set<NodeId> down, Set<NodeId> notAdmitted) {
         return new Owners(down, more);
     }
 
+    /** The same with more members that count as down. */
+    public Owners withDown(Set<NodeId> nodes) {
+        Set<NodeId> more = new TreeSet<>(down);
+        more.addAll(nodes);
+        return new Owners(more, notAdmitted);
+    }
+
     /** Whether a member is up and admitted. */
     public boolean counts(NodeId node) {
         return !down.contains(node) && !notAdmitted.contains(node);

@@ -12,11 +12,15 @@ import io.annulus.api.ring.Token;
 import io.annulus.spi.metadata.LostArcs;
 import io.annulus.spi.ring.AgreedValues;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
-/** Which keys too few owners are up for; for reads they must also be admitted. */
+/** Which keys have too few owners that serve them; for reads they must also be admitted. */
 public final class Quorums {
+
+    /** A node that cannot reach more of the keys than this is most likely cut off, and others serve better. */
+    public static final double MOST_MISSING = 0.5;
 
     /** So many keys are looked at, evenly over the circle. */
     private static final int LOOKS = 256;
@@ -42,10 +46,11 @@ public final class Quorums {
     }
 
     private static double missing(Annulus annulus, KeyspaceSettings keyspace, List<MemberView> views) {
+        Set<NodeId> notServing = annulus instanceof Monitored node ? node.notServing(keyspace.name()) : Set.of();
         return annulus.ring()
                 .ring()
                 .filter(ring -> ring.owningMembers() > 0)
-                .map(ring -> (double) missing(ring, keyspace, Owners.of(ring, views)) / LOOKS)
+                .map(ring -> missing(ring, keyspace, Owners.of(ring, views).withDown(notServing)))
                 .orElse(1.0);
     }
 
@@ -61,14 +66,16 @@ public final class Quorums {
                         .sum();
     }
 
-    private static long missing(Ring ring, KeyspaceSettings keyspace, Owners members) {
+    /** The part of the keys, 0 to 1, that lack a quorum without these owners. */
+    public static double missing(Ring ring, KeyspaceSettings keyspace, Owners members) {
         if (members.down().isEmpty() && members.notAdmitted().isEmpty()) {
             return 0;
         }
-        return IntStream.range(0, LOOKS)
+        long without = IntStream.range(0, LOOKS)
                 .mapToObj(look -> ring.replicas(new Token((long) look << SHIFT, 0), keyspace))
                 .filter(replicas -> !isReachable(replicas, keyspace, members))
                 .count();
+        return (double) without / LOOKS;
     }
 
     /** Stand-ins may take the writes of a sloppy keyspace. Consensus needs a majority of each set of owners, whatever R and W are. */

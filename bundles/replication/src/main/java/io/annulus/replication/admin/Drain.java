@@ -11,7 +11,6 @@ import io.annulus.replication.node.client.StoreStage;
 import io.annulus.replication.node.context.NodeContext;
 import io.annulus.replication.quorum.write.Writes;
 import io.annulus.replication.replica.hint.HintStore;
-import io.annulus.spi.health.Callbacks;
 import io.annulus.spi.runtime.Cancellable;
 import io.annulus.spi.runtime.Completion;
 import io.annulus.spi.storage.Job;
@@ -19,6 +18,7 @@ import io.annulus.spi.storage.StorageEngine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
@@ -26,6 +26,15 @@ import java.util.concurrent.CopyOnWriteArrayList;
  * node really stops, its {@link Departure} runs beside the flush. Owned by the event loop unless a method says otherwise.
  */
 public final class Drain {
+
+    /** The services through which a host offers the keyspaces. Both methods run on the event loop, and must not block. */
+    public interface Services {
+        /** The result completes when their users have let go. */
+        CompletableFuture<?> withdraw();
+
+        /** The drain was undone. */
+        void restore();
+    }
 
     private static final long LOOK_NANOS = 50_000_000L;
 
@@ -36,9 +45,8 @@ public final class Drain {
     private final StorageEngine storage;
     private final NodeLeases leases;
     private final Departure departure;
-    private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
+    private final List<Services> services = new CopyOnWriteArrayList<>();
     private final List<StoreStage<DrainStatus>> waiting = new ArrayList<>();
-    private long startNanos;
     private long deadlineNanos;
     private long attempts;
     private Cancellable timer = () -> {};
@@ -72,15 +80,10 @@ public final class Drain {
         return status;
     }
 
-    /** Whether keyspaces are to be withdrawn; any thread. */
-    public boolean isWithdrawn() {
-        return status.phase().compareTo(Phase.HINTS) >= 0;
-    }
-
-    /** Calls a listener on the executor of callbacks when {@link #isWithdrawn} changes; any thread. */
-    public Cancellable listen(Runnable listener) {
-        listeners.add(listener);
-        return () -> listeners.remove(listener);
+    /** Has each drain withdraw these services first; any thread. */
+    public Cancellable include(Services offered) {
+        services.add(offered);
+        return () -> services.remove(offered);
     }
 
     /** Begins, or hurries what has begun. */
@@ -101,10 +104,11 @@ public final class Drain {
         }
         deadlineNanos = deadline;
         attempts++;
-        startNanos = node.now();
         show(Phase.OPERATIONS, 0, "");
-        leases.drain();
-        awaitLeases();
+        awaitUsers(
+                CompletableFuture.allOf(
+                        services.stream().map(Services::withdraw).toArray(CompletableFuture<?>[]::new)),
+                node.now());
     }
 
     /** Serves again; who waits is told how far it was. */
@@ -114,25 +118,37 @@ public final class Drain {
             attempts++;
             clients.refuse(Refused.NONE);
             leases.undoDrain();
-            boolean withdrawn = isWithdrawn();
             DrainStatus last = status;
             status = DrainStatus.NONE;
             tell(last);
-            if (withdrawn) {
-                callListeners();
-            }
+            services.forEach(Services::restore);
         }
     }
 
-    /** Holders get up to half of the time, and may use the store while they end their work. */
-    private void awaitLeases() {
-        if (leases.isDrained() || node.now() - startNanos >= (deadlineNanos - startNanos) / 2) {
+    /** The users of the services get up to half of the time. Every call still works meanwhile. */
+    private void awaitUsers(CompletableFuture<?> withdrawn, long sinceNanos) {
+        if (withdrawn.isDone() || isHalfOver(sinceNanos)) {
+            show(Phase.OPERATIONS, 0, withdrawn.isDone() ? "" : "a bundle did not release its services in time");
+            leases.drain();
+            awaitLeases(node.now());
+        } else {
+            timer = node.loop().schedule(LOOK_NANOS, () -> awaitUsers(withdrawn, sinceNanos));
+        }
+    }
+
+    /** Holders get up to half of the remaining time, and may use the store while they end their work. */
+    private void awaitLeases(long sinceNanos) {
+        if (leases.isDrained() || isHalfOver(sinceNanos)) {
             leases.abandonAll();
             clients.refuse(Refused.CLIENTS);
             look();
         } else {
-            timer = node.loop().schedule(LOOK_NANOS, this::awaitLeases);
+            timer = node.loop().schedule(LOOK_NANOS, () -> awaitLeases(sinceNanos));
         }
+    }
+
+    private boolean isHalfOver(long sinceNanos) {
+        return node.now() - sinceNanos >= (deadlineNanos - sinceNanos) / 2;
     }
 
     private void look() {
@@ -142,8 +158,7 @@ public final class Drain {
                     : clients.operations() + " operations did not finish in time, and their clients received an error";
             clients.refuse(Refused.ALL);
             writes.endLingering();
-            show(Phase.HINTS, owed(), left);
-            callListeners();
+            show(Phase.HINTS, owed(), joined(status.problem(), left));
         }
         if (status.phase() == Phase.HINTS && (owed() == 0 || isOverdue())) {
             long owed = owed();
@@ -207,10 +222,6 @@ public final class Drain {
     private void tell(DrainStatus last) {
         waiting.forEach(stage -> stage.deliver(last));
         waiting.clear();
-    }
-
-    private void callListeners() {
-        listeners.forEach(node.runtime().callbacksOf(Callbacks.NODE)::execute);
     }
 
     private static String joined(String one, String other) {

@@ -52,7 +52,7 @@ final class KeyspaceList {
         return Optional.ofNullable(entries.get(name)).map(Entry::keyspace);
     }
 
-    boolean isDefined(String name) {
+    private boolean isDefined(String name) {
         return Optional.ofNullable(entries.get(name)).filter(Entry::isDefined).isPresent();
     }
 

@@ -26,6 +26,7 @@ import io.annulus.api.ring.RingState;
 import io.annulus.api.ring.Token;
 import io.annulus.replication.admin.health.HintProgress;
 import io.annulus.replication.admin.health.NodeHealth;
+import io.annulus.replication.admin.health.ServingMembers;
 import io.annulus.replication.handoff.HeldHints;
 import io.annulus.replication.keyspace.StoreKeyspace;
 import io.annulus.replication.keyspace.operation.ArgumentChecks;
@@ -85,6 +86,7 @@ public final class StoreAnnulus implements Annulus, Monitored, MapHost.Source {
     private final ClusterViews views;
     private final ClusterReports reports;
     private final NodeHealth health;
+    private final ServingMembers serving;
     private final KeyspaceCommands commands;
     private final Map<String, Access> administration = new ConcurrentHashMap<>();
     private final HintProgress handoff = new HintProgress();
@@ -113,6 +115,7 @@ public final class StoreAnnulus implements Annulus, Monitored, MapHost.Source {
         this.operations = operations;
         this.members = new KnownMembers(node, node.now());
         this.health = new NodeHealth(this, node, storage, clients, handoff);
+        this.serving = new ServingMembers(node);
         this.commands = new KeyspaceCommands(node);
         this.views = new ClusterViews(node, this::status);
         this.reports = new ClusterReports(node, () -> OwnReport.of(node, storage, retention, kept, this));
@@ -173,6 +176,15 @@ public final class StoreAnnulus implements Annulus, Monitored, MapHost.Source {
     @Override
     public MapHost mapHost(Client client) {
         return new NodeMapHost(this, new MapDefinitions(node, commands), served -> served.another(client));
+    }
+
+    @Override
+    public Set<NodeId> notServing(String keyspace) {
+        return serving.notServing(keyspace);
+    }
+
+    public ServingMembers servingMembers() {
+        return serving;
     }
 
     @Override
@@ -410,11 +422,6 @@ public final class StoreAnnulus implements Annulus, Monitored, MapHost.Source {
         isKnown = isKnownKeyspace;
     }
 
-    /** Whether a keyspace is open and does not wait for a definition. */
-    public boolean isDefined(String keyspace) {
-        return keyspaces.isDefined(keyspace);
-    }
-
     /** A keyspace that is defined and not dropped. */
     Optional<Keyspace> served(String name) {
         return keyspaces.find(name).filter(any -> keyspaces.isServed(name));
@@ -424,6 +431,7 @@ public final class StoreAnnulus implements Annulus, Monitored, MapHost.Source {
     public void register(Routes routes) {
         views.register(routes);
         reports.register(routes);
+        serving.register(routes);
     }
 
     /** The name of the function that merges siblings of a keyspace that this node serves; empty text for none. */

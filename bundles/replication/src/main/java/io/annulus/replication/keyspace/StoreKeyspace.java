@@ -36,6 +36,7 @@ import io.annulus.crdt.TypedReads;
 import io.annulus.internal.MapObserver;
 import io.annulus.replication.keyspace.bulk.Batches;
 import io.annulus.replication.keyspace.feed.Notifications;
+import io.annulus.replication.keyspace.feed.Subscriptions;
 import io.annulus.replication.keyspace.keys.CheckedKeys;
 import io.annulus.replication.keyspace.operation.ArgumentChecks;
 import io.annulus.replication.keyspace.operation.Caller;
@@ -64,6 +65,7 @@ public final class StoreKeyspace implements Keyspace, MapObserver.Source {
     private final TypedKeys typed;
     private final Records records;
     private final Notifications notifications;
+    private final Subscriptions subscriptions;
     private final Function<Access, StoreKeyspace> handles;
 
     /**
@@ -77,6 +79,17 @@ public final class StoreKeyspace implements Keyspace, MapObserver.Source {
             Records records,
             Notifications notifications,
             Function<Access, StoreKeyspace> handles) {
+        this(keys, clients, typed, records, notifications, notifications, handles);
+    }
+
+    private StoreKeyspace(
+            CheckedKeys keys,
+            Clients clients,
+            TypedKeys typed,
+            Records records,
+            Notifications notifications,
+            Subscriptions subscriptions,
+            Function<Access, StoreKeyspace> handles) {
         this.keys = keys;
         this.caller = keys.caller();
         this.checks = caller.checks();
@@ -85,6 +98,7 @@ public final class StoreKeyspace implements Keyspace, MapObserver.Source {
         this.typed = typed;
         this.records = records;
         this.notifications = notifications;
+        this.subscriptions = subscriptions;
         this.handles = handles;
     }
 
@@ -96,6 +110,11 @@ public final class StoreKeyspace implements Keyspace, MapObserver.Source {
     /** A handle for commands or a part of the embedding program, with callback threads of its own. */
     public StoreKeyspace namedFor(String consumer) {
         return handles.apply(clients.own(settings().name(), consumer));
+    }
+
+    /** A view of this handle whose watches and feeds are started by something that outlives it. */
+    public StoreKeyspace subscribingWith(Subscriptions other) {
+        return new StoreKeyspace(keys, clients, typed, records, notifications, other, handles);
     }
 
     /** All handles use another definition from now on; event loop. */
@@ -133,7 +152,7 @@ public final class StoreKeyspace implements Keyspace, MapObserver.Source {
     @Override
     public Keyspace withExpiry(Expiry expiry) {
         CheckedKeys expiring = keys.with(Objects.requireNonNull(expiry, "expiry"));
-        return new StoreKeyspace(expiring, clients, typed, records, notifications, handles);
+        return new StoreKeyspace(expiring, clients, typed, records, notifications, subscriptions, handles);
     }
 
     @Override
@@ -291,7 +310,7 @@ public final class StoreKeyspace implements Keyspace, MapObserver.Source {
 
     @Override
     public Subscription watch(byte[] key, KeyListener listener) {
-        return notifications.watch(ownKey(key), listener);
+        return subscriptions.watch(ownKey(key), listener);
     }
 
     @Override
@@ -301,7 +320,7 @@ public final class StoreKeyspace implements Keyspace, MapObserver.Source {
 
     @Override
     public Subscription follow(FeedCursor cursor, KeyListener listener) {
-        return notifications.follow(cursor, listener);
+        return subscriptions.follow(cursor, listener);
     }
 
     @Override

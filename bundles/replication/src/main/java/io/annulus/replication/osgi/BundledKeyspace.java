@@ -1,13 +1,6 @@
 package io.annulus.replication.osgi;
 
 import io.annulus.support.config.Texts;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.net.URL;
-import java.nio.charset.StandardCharsets;
-import java.util.Collections;
-import java.util.Enumeration;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -23,19 +16,14 @@ import org.osgi.framework.Bundle;
  */
 record BundledKeyspace(String instance, String name, String mode) {
 
-    private static final String FOLDER = "OSGI-INF/configurator";
     private static final Pattern DEFINITION = Pattern.compile("\"annulus\\.keyspace~([^\"]+)\"\\s*:\\s*\\{([^}]*)}");
     private static final Pattern TEXT = Pattern.compile("\"([^\":]+)(?::String)?\"\\s*:\\s*\"([^\"]*)\"");
 
     /** Those of a bundle. */
     static List<BundledKeyspace> of(Bundle bundle) {
-        Enumeration<String> paths = bundle.getEntryPaths(FOLDER);
-        return paths == null
-                ? List.of()
-                : Collections.list(paths).stream()
-                        .filter(path -> path.endsWith(".json"))
-                        .flatMap(path -> in(text(bundle.getEntry(path))).stream())
-                        .toList();
+        return BundleFiles.configurations(bundle).stream()
+                .flatMap(json -> in(json).stream())
+                .toList();
     }
 
     /** Those of a text that the Configurator accepts. */
@@ -58,13 +46,5 @@ record BundledKeyspace(String instance, String name, String mode) {
             }
         }
         return otherwise;
-    }
-
-    private static String text(URL entry) {
-        try (InputStream in = entry.openStream()) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }

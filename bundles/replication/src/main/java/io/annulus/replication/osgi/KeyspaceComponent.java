@@ -5,7 +5,6 @@ import io.annulus.internal.task.ClassLoaders;
 import io.annulus.replication.KeyspaceDefinition;
 import io.annulus.replication.Replication;
 import io.annulus.spi.config.SettingsNotices;
-import io.annulus.spi.ring.RingService;
 import io.annulus.spi.runtime.EventLoop;
 import io.annulus.spi.runtime.NodeRuntime;
 import io.annulus.spi.text.EscapedLog;
@@ -22,7 +21,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.osgi.annotation.bundle.Capability;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.ServiceRegistration;
 import org.osgi.service.component.annotations.Activate;
@@ -34,13 +32,12 @@ import org.osgi.service.component.annotations.Reference;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One {@link OfferedKeyspace} for each factory configuration {@code annulus.keyspace-NAME}. */
+/** Hands one factory configuration {@code annulus.keyspace-NAME} to the request path. {@link OfferedKeyspaces} registers the services. */
 @Component(
         immediate = true,
         service = {},
         configurationPid = "annulus.keyspace",
         configurationPolicy = ConfigurationPolicy.REQUIRE)
-@Capability(namespace = "osgi.service", attribute = "objectClass:List<String>=\"io.annulus.api.Keyspace\"")
 public final class KeyspaceComponent {
 
     private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(KeyspaceComponent.class));
@@ -50,11 +47,10 @@ public final class KeyspaceComponent {
 
     private final BundleContext context;
     private final Replication replication;
-    private final RingService rings;
     private final NodeRuntime runtime;
 
     /** Empty while the configuration is refused; of the framework's threads, one at a time. */
-    private volatile Optional<OfferedKeyspace> offered = Optional.empty();
+    private volatile Optional<Keyspace> opened = Optional.empty();
 
     /** What the doctor is shown of the current configuration. */
     private volatile Optional<ServiceRegistration<SettingsNotices>> notices = Optional.empty();
@@ -74,13 +70,9 @@ public final class KeyspaceComponent {
 
     @Activate
     public KeyspaceComponent(
-            BundleContext context,
-            @Reference Replication replication,
-            @Reference RingService rings,
-            @Reference NodeRuntime runtime) {
+            BundleContext context, @Reference Replication replication, @Reference NodeRuntime runtime) {
         this.context = context;
         this.replication = replication;
-        this.rings = rings;
         this.runtime = runtime;
         watcher.setKeepAliveTime(1, TimeUnit.SECONDS);
         watcher.allowCoreThreadTimeOut(true);
@@ -160,11 +152,9 @@ public final class KeyspaceComponent {
 
     private void follow(KeyspaceDefinition definition) {
         EventLoop loop = runtime.loop();
-        if (offered.isEmpty()
-                || !LoopCall.await(
-                        loop, replication.retuneKeyspace(offered.get().keyspace(), definition))) {
+        if (opened.isEmpty() || !LoopCall.await(loop, replication.retuneKeyspace(opened.get(), definition))) {
             withdraw();
-            offered = Optional.of(new OfferedKeyspace(context, replication, rings, runtime, open(definition), false));
+            opened = Optional.of(open(definition));
         }
     }
 
@@ -189,23 +179,20 @@ public final class KeyspaceComponent {
     }
 
     private void withdraw() {
-        Optional<OfferedKeyspace> open = offered;
-        offered = Optional.empty();
-        open.ifPresent(service -> {
-            service.close();
-            LoopCall.await(
-                    runtime.loop(),
-                    replication
-                            .closeKeyspace(service.keyspace().settings().name())
-                            .toCompletableFuture());
-        });
+        Optional<Keyspace> last = opened;
+        opened = Optional.empty();
+        last.ifPresent(keyspace -> LoopCall.await(
+                runtime.loop(),
+                replication.closeKeyspace(keyspace.settings().name()).toCompletableFuture()));
     }
 
     @Deactivate
-    synchronized void close() {
+    synchronized void close(int reason) {
         watch.cancel(false);
         watcher.shutdown();
         publish(Optional.empty());
-        withdraw();
+        if (!Deactivation.endsRequestPath(reason)) {
+            withdraw();
+        }
     }
 }

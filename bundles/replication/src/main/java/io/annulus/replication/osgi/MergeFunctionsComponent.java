@@ -5,6 +5,7 @@ import io.annulus.replication.Replication;
 import io.annulus.spi.text.EscapedLog;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
@@ -22,6 +23,9 @@ public final class MergeFunctionsComponent {
 
     private final Replication replication;
 
+    /** Of the framework's threads. */
+    private volatile boolean isStopping;
+
     @Activate
     public MergeFunctionsComponent(@Reference Replication replication) {
         this.replication = replication;
@@ -38,6 +42,14 @@ public final class MergeFunctionsComponent {
     }
 
     void withdraw(MergeFunction function) {
-        replication.withdraw(function);
+        if (!isStopping) {
+            replication.withdraw(function);
+        }
+    }
+
+    /** The functions are unbound after this call. */
+    @Deactivate
+    void close(int reason) {
+        isStopping = Deactivation.endsRequestPath(reason);
     }
 }

@@ -1,126 +1,149 @@
 package io.annulus.replication.osgi;
 
-import io.annulus.api.Client;
 import io.annulus.api.Keyspace;
 import io.annulus.api.KeyspaceMode;
-import io.annulus.api.feed.FeedCursor;
+import io.annulus.api.Leases;
 import io.annulus.api.feed.KeyListener;
-import io.annulus.api.feed.Subscription;
-import io.annulus.internal.task.ClassLoaders;
-import io.annulus.replication.Replication;
-import io.annulus.replication.keyspace.feed.RegisteredFeed;
-import io.annulus.spi.ring.RingService;
-import io.annulus.spi.runtime.Cancellable;
-import io.annulus.spi.runtime.NodeRuntime;
 import io.annulus.spi.text.EscapedLog;
-import io.annulus.support.config.Texts;
-import io.annulus.support.loop.LoopCall;
-import io.annulus.support.peer.RingView;
-import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Dictionary;
 import java.util.Hashtable;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
+import org.osgi.framework.Constants;
 import org.osgi.framework.ServiceFactory;
 import org.osgi.framework.ServiceRegistration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * An open keyspace, offered as {@link Keyspace} under {@code kv.keyspace=NAME} while the node has a ring to serve it in. Created and
- * closed by one thread at a time, never by the loop.
+ * The services of one keyspace: {@link Keyspace}, and {@link Leases} if it is linearizable. They are registered at most once, and then stay until this
+ * is closed. Any thread but the event loop, because the framework calls consumers in here.
  */
 final class OfferedKeyspace {
 
+    static final String NAME = "kv.keyspace";
+    static final String DEFAULT = "default";
+
     private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(OfferedKeyspace.class));
-    private static final long ACTIVATION_SECONDS = 10;
+    private static final int DEFAULT_RANKING = 1_000;
 
-    private final BundleContext context;
-    private final Replication replication;
-    private final RingService rings;
-    private final NodeRuntime runtime;
+    /** What all keyspaces share. */
+    record Shared(
+            BundleContext context,
+            Whiteboard<KeyListener> listeners,
+            OfferedSingletons singletons,
+            BlueprintHandles beans,
+            Declarations declarations) {}
 
+    private final Shared shared;
     private final Keyspace keyspace;
-    private final boolean isCreated;
-    private final List<Cancellable> listening;
+    private final Whiteboard.Handles handles;
+    private final String name;
+    private final KeyspaceMode mode;
+    private final long sinceNanos = System.nanoTime();
+    private final CompletableFuture<Boolean> quorum;
 
-    /**
-     * Where services are registered and taken back as the ring changes. Consumers are activated there, and may wait for answers of the store meanwhile,
-     * which the threads for callbacks bring.
-     */
-    private final ThreadPoolExecutor offering;
-
-    /** Guards the registration; held while the framework activates consumers, which may never return. */
+    /** Guards the registrations; held while the framework activates consumers, which may never return. */
     private final ReentrantLock registering = new ReentrantLock();
 
-    private ServiceRegistration<Keyspace> registration;
-    private String registeredMode = "";
+    private final List<ServiceRegistration<?>> registrations = new ArrayList<>();
 
-    private Optional<OfferedLeases> leases = Optional.empty();
-    private Optional<Whiteboard<KeyListener>> listeners = Optional.empty();
+    /** Written under the lock, read by any thread; as is the next. */
+    private volatile boolean isRegistered;
 
-    /** Set by close, read by the offering thread. */
-    private volatile boolean closed;
+    private volatile boolean isWithdrawing;
 
-    /** @param isCreated whether this offers the keyspace while it is created for every node, or while it is not */
-    OfferedKeyspace(
-            BundleContext context,
-            Replication replication,
-            RingService rings,
-            NodeRuntime runtime,
-            Keyspace keyspace,
-            boolean isCreated) {
-        this.context = context;
-        this.replication = replication;
-        this.rings = rings;
-        this.runtime = runtime;
+    /** Written by whoever closes it, read by any thread. */
+    private volatile boolean isClosed;
+
+    /** @param quorum completes with true once the keyspace works */
+    OfferedKeyspace(Shared shared, Keyspace keyspace, Whiteboard.Handles handles, CompletableFuture<Boolean> quorum) {
+        this.shared = shared;
         this.keyspace = keyspace;
-        this.isCreated = isCreated;
-        this.offering = offering(keyspace.settings().name());
-        this.listening = List.of(
-                replication.listenWithdrawn(() -> offering.execute(this::refresh)),
-                replication.listenKeyspaces(() -> offering.execute(this::refresh)));
-        // Not here: the component is locked meanwhile, and consumers may take long to be activated.
-        offering.execute(this::refresh);
+        this.handles = handles;
+        this.name = keyspace.settings().name();
+        this.mode = keyspace.settings().mode();
+        this.quorum = quorum;
     }
 
-    Keyspace keyspace() {
-        return keyspace;
+    String name() {
+        return name;
     }
 
-    /**
-     * One thread, which lives only while there is something to do. One look at the ring may wait for another to end: it sees what others
-     * that come meanwhile would, so these are left out, as are those that come after the end.
-     */
-    static ThreadPoolExecutor offering(String name) {
-        ThreadPoolExecutor executor = new ThreadPoolExecutor(
-                1,
-                1,
-                1,
-                TimeUnit.SECONDS,
-                new ArrayBlockingQueue<>(1),
-                task -> {
-                    Thread thread = new Thread(null, ClassLoaders.releasedAfter(task), "kv-offers-" + name, 0, false);
-                    thread.setDaemon(true);
-                    return thread;
-                },
-                new ThreadPoolExecutor.DiscardPolicy());
-        executor.allowCoreThreadTimeOut(true);
-        return executor;
+    boolean isDefault() {
+        return name.equals(DEFAULT);
     }
 
-    void close() {
-        listening.forEach(Cancellable::cancel);
-        offering.shutdown();
-        closed = true;
-        if (lockToClose()) {
+    CompletableFuture<Boolean> quorum() {
+        return quorum;
+    }
+
+    /** A keyspace that was closed and opened again has another handle. */
+    boolean isOf(Keyspace live) {
+        return live == keyspace && keyspace.settings().mode() == mode;
+    }
+
+    /** Why it is not registered after the given time, if so. */
+    Optional<String> readinessWait(long toleratedNanos) {
+        return isRegistered || System.nanoTime() - sinceNanos < toleratedNanos
+                ? Optional.empty()
+                : Optional.of("the service of keyspace " + name + " is not registered yet"
+                        + (quorum.isDone() ? "" : ", because too few of its owners serve it"));
+    }
+
+    void register() {
+        registering.lock();
+        try {
+            if (!isClosed) {
+                isRegistered = true;
+                registerAll();
+            }
+        } finally {
+            try {
+                if (isClosed) {
+                    withdraw();
+                }
+            } finally {
+                registering.unlock();
+            }
+        }
+    }
+
+    private void registerAll() {
+        Dictionary<String, Object> properties = new Hashtable<>(Map.of(NAME, name, "kv.mode", mode.name()));
+        if (isDefault()) {
+            properties.put(Constants.SERVICE_RANKING, DEFAULT_RANKING);
+        }
+        shared.beans().resume(name, handles);
+        registrations.add(shared.context().registerService(Keyspace.class, new KeyspaceFactory(), properties));
+        shared.listeners().offer(name, handles);
+        if (mode == KeyspaceMode.LINEARIZABLE) {
+            registrations.add(shared.context().registerService(Leases.class, new LeasesFactory(), properties));
+            shared.singletons().offer(name, handles);
+        }
+    }
+
+    /** Prevents a registration that has not begun. Returns false if that was done before. */
+    synchronized boolean beginClose() {
+        boolean isFirst = !isClosed;
+        isClosed = true;
+        quorum.cancel(false);
+        return isFirst;
+    }
+
+    /** Returns once the users have let go, or at the deadline if one is still being activated. */
+    void close(long deadlineNanos) {
+        beginClose();
+        if (lockUntil(deadlineNanos)) {
             try {
                 withdraw();
             } finally {
@@ -128,17 +151,16 @@ final class OfferedKeyspace {
             }
         } else {
             LOG.warn(
-                    "A bundle that uses keyspace '{}' is still being activated on thread kv-offers-{}."
-                            + " The keyspace closes now, and its service is unregistered when the activation returns.",
-                    keyspace.settings().name(),
-                    keyspace.settings().name());
+                    "A bundle that uses keyspace '{}' is still being activated or deactivated on a thread kv-offers."
+                            + " The keyspace closes now, and its service is unregistered when that call returns.",
+                    name);
         }
     }
 
-    private boolean lockToClose() {
+    private boolean lockUntil(long deadlineNanos) {
         boolean isInterrupted = Thread.interrupted();
         try {
-            return registering.tryLock(ACTIVATION_SECONDS, TimeUnit.SECONDS);
+            return registering.tryLock(deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
         } catch (InterruptedException e) {
             isInterrupted = true;
             return registering.tryLock();
@@ -149,123 +171,65 @@ final class OfferedKeyspace {
         }
     }
 
-    /** Registers or unregisters as the ring says; never on the loop, since the framework calls listeners in here. */
-    private void refresh() {
-        registering.lock();
-        try {
-            follow();
-            if (closed) {
-                withdraw();
-            }
-        } finally {
-            registering.unlock();
+    private void withdraw() {
+        if (registrations.isEmpty()) {
+            return;
         }
+        isWithdrawing = true;
+        shared.singletons().withdraw(name, handles);
+        shared.listeners().withdraw(name, handles);
+        while (!registrations.isEmpty()) {
+            registrations.remove(registrations.size() - 1).unregister();
+        }
+        shared.beans().suspend(name);
     }
 
-    private void follow() {
-
-        boolean serving = !closed
-                && !replication.isWithdrawn()
-                && RingView.usable(rings.state()).isPresent()
-                && replication.createdKeyspaces().contains(keyspace.settings().name()) == isCreated;
-        String mode = keyspace.settings().mode().text();
-        if (!serving || !mode.equals(registeredMode)) {
-            withdraw();
-        }
-        if (serving
-                && registration == null
-                && replication.isDefined(keyspace.settings().name())) {
-            registeredMode = mode;
-            Dictionary<String, Object> properties = new Hashtable<>();
-            properties.put("kv.keyspace", keyspace.settings().name());
-            properties.put("kv.mode", keyspace.settings().mode().name());
-            Handles handles = new Handles();
-            registration = context.registerService(Keyspace.class, handles, properties);
-            listeners = Optional.of(new Whiteboard<>(
-                    context,
-                    KeyListener.class,
-                    handles,
-                    keyspace.settings().name(),
-                    List.of(KeyListener.WATCH, KeyListener.FEED),
-                    OfferedKeyspace::subscribe));
-            if (keyspace.settings().mode() == KeyspaceMode.LINEARIZABLE) {
-                leases = Optional.of(new OfferedLeases(
-                        context,
-                        runtime,
-                        handles,
-                        properties,
-                        replication.annulus().status().self().node().name()));
-            }
-        }
-    }
-
-    /**
-     * Gives each bundle a handle of its own, so that a greedy one does not keep others from the store, and what a stopped one has under way
-     * ends with it.
-     */
-    private final class Handles implements ServiceFactory<Keyspace>, Whiteboard.Handles {
+    private final class KeyspaceFactory implements ServiceFactory<Keyspace> {
+        private final Set<Bundle> withBeans = ConcurrentHashMap.newKeySet();
 
         @Override
         public Keyspace getService(Bundle bundle, ServiceRegistration<Keyspace> service) {
-            return open(bundle).orElse(null);
-        }
-
-        /** None for a bundle that was written for the other mode: it would misread what it finds. */
-        @Override
-        public Optional<Keyspace> open(Bundle bundle) {
-            String mode = keyspace.settings().mode().text();
-            Optional<BundledKeyspace> other = BundledKeyspace.of(bundle).stream()
-                    .filter(brought -> brought.name().equals(keyspace.settings().name()))
-                    .filter(brought -> !Texts.fold(brought.mode()).equals(Texts.fold(mode)))
-                    .findFirst();
-            if (other.isPresent()) {
-                LOG.error(
-                        "{} cannot use keyspace '{}': the bundle declares mode {}, but {} configures mode {}."
-                                + " A keyspace's mode cannot change, so rename one of the two keyspaces.",
-                        KeyspaceSource.of(bundle),
-                        other.get().name(),
-                        other.get().mode(),
-                        replication.annulus().keyspaceSources().get(other.get().name()),
-                        mode);
-                return Optional.empty();
+            boolean hasBeans = BundleFiles.hasBeans(bundle);
+            Optional<Keyspace> handle = hasBeans ? shared.beans().lend(name, bundle, handles) : handles.open(bundle);
+            if (handle.isPresent()) {
+                shared.declarations().bound(bundle, Keyspace.class, name);
+                if (hasBeans) {
+                    withBeans.add(bundle);
+                }
             }
-            Client client =
-                    new Client(bundle.getSymbolicName(), bundle.getVersion().toString(), bundle.getBundleId());
-            return Optional.of(replication.newHandle(keyspace, client));
+            return handle.orElse(null);
         }
 
         @Override
         public void ungetService(Bundle bundle, ServiceRegistration<Keyspace> service, Keyspace handle) {
-            close(bundle, handle);
+            shared.declarations().unbound(bundle, Keyspace.class, name);
+            if (!withBeans.remove(bundle)) {
+                handles.close(bundle, handle);
+            } else if (!isWithdrawing) {
+                shared.beans().release(name, bundle);
+            }
+        }
+    }
+
+    private final class LeasesFactory implements ServiceFactory<Leases> {
+        private final Map<Leases, Keyspace> lent = new ConcurrentHashMap<>();
+
+        @Override
+        public Leases getService(Bundle bundle, ServiceRegistration<Leases> service) {
+            return handles.open(bundle)
+                    .map(handle -> {
+                        Leases leases = handle.leases();
+                        lent.put(leases, handle);
+                        shared.declarations().bound(bundle, Leases.class, name);
+                        return leases;
+                    })
+                    .orElse(null);
         }
 
         @Override
-        public void close(Bundle bundle, Keyspace handle) {
-            LoopCall.awaitBriefly(
-                    runtime.loop(), replication.closeHandle(handle), 2, "Finishing the operations of bundle " + bundle);
-        }
-    }
-
-    private static Runnable subscribe(KeyListener listener, Keyspace handle, Map<String, String> properties) {
-        boolean isFeed = Boolean.parseBoolean(properties.get(KeyListener.FEED));
-        if (isFeed == properties.containsKey(KeyListener.WATCH)) {
-            throw new IllegalArgumentException(
-                    "Set either " + KeyListener.WATCH + " to a key, or " + KeyListener.FEED + " to true.");
-        }
-        Subscription subscription = isFeed
-                ? handle.follow(FeedCursor.now(), new RegisteredFeed(listener, handle.records()))
-                : handle.watch(properties.get(KeyListener.WATCH).getBytes(StandardCharsets.UTF_8), listener);
-        return subscription::close;
-    }
-
-    private void withdraw() {
-        listeners.ifPresent(Whiteboard::close);
-        listeners = Optional.empty();
-        leases.ifPresent(OfferedLeases::close);
-        leases = Optional.empty();
-        if (registration != null) {
-            registration.unregister();
-            registration = null;
+        public void ungetService(Bundle bundle, ServiceRegistration<Leases> service, Leases leases) {
+            shared.declarations().unbound(bundle, Leases.class, name);
+            handles.close(bundle, lent.remove(leases));
         }
     }
 }

@@ -24,7 +24,7 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.ConfigurationPolicy;
 import org.osgi.service.component.annotations.Reference;
 
-/** Runs the request path while all that it works with is there; offers {@link Annulus} once it does. */
+/** Runs the request path while all that it works with is there; offers {@link Annulus} and the keyspaces once it does. */
 @Component(
         immediate = true,
         service = {},
@@ -34,6 +34,7 @@ import org.osgi.service.component.annotations.Reference;
 @Capability(namespace = "osgi.service", attribute = "objectClass:List<String>=\"io.annulus.replication.Replication\"")
 @Capability(namespace = "osgi.service", attribute = "objectClass:List<String>=\"io.annulus.spi.region.RegionHost\"")
 @Capability(namespace = "osgi.service", attribute = "objectClass:List<String>=\"io.annulus.spi.repair.StaleRecords\"")
+@Capability(namespace = "osgi.service", attribute = "objectClass:List<String>=\"io.annulus.api.Keyspace\"")
 public final class ReplicationComponent extends NodePart {
 
     private static final int DRAIN_MILLIS = 3_000;
@@ -60,6 +61,9 @@ public final class ReplicationComponent extends NodePart {
     @Reference
     private DotSupply dots;
 
+    @Reference
+    private BlueprintHandles beans;
+
     public ReplicationComponent() {
         super("replication", ReplicationKeys.FILE);
     }
@@ -73,20 +77,18 @@ public final class ReplicationComponent extends NodePart {
                 new Environment(runtime, messenger, membership, rings, storage, versioning, dots, config);
         Replication replication = resources.startOn(
                 runtime.loop(), () -> new Replication(environment), Replication::start, Replication::close);
-        resources.add(new ExpectedSingletons(resources.context(), replication)).open();
-        MissingServices services = new MissingServices(resources.context(), replication.annulus());
-        resources.onClose(runtime.problems().addWaits(services::waits)::cancel);
-        resources.offer(Annulus.class, replication.annulus());
+        OfferedKeyspaces keyspaces = KeyspaceServices.open(resources, replication, runtime, beans);
         resources.offer(RegionHost.class, replication.regionHost());
         resources.offer(StaleRecords.class, replication.staleRecords());
         // Declarative Services activates the component of each keyspace file within this call.
         resources.offer(Replication.class, replication);
-        services.markFilesOpen();
-        // Operations in flight end before the keyspaces go.
+        // The node drains after the users of the next services have let go, and before the keyspaces go.
         resources.onClose(() -> LoopCall.awaitBriefly(
                 runtime.loop(),
                 replication.drainToStop(DRAIN_MILLIS).toCompletableFuture(),
                 DRAIN_SECONDS,
                 "Draining the node"));
+        resources.offer(Annulus.class, replication.annulus());
+        resources.add(keyspaces).start();
     }
 }

@@ -53,10 +53,9 @@ class WiringDriftTest {
             "Replication.newHandle",
             "Replication.limit",
             "Replication.closeHandle",
-            "Replication.isWithdrawn",
-            "Replication.listenWithdrawn",
-            "Replication.createdKeyspaces",
-            "Replication.isDefined",
+            "Replication.withdrawOnDrain",
+            "Replication.liveKeyspaces",
+            "Replication.awaitQuorum",
             "Replication.listenKeyspaces");
 
     /** The test kit simulates disk and network, starts from empty disks, and stops nodes without draining. */

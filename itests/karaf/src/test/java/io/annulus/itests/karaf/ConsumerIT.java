@@ -5,6 +5,7 @@ import static io.annulus.itests.karaf.Probes.await;
 import static io.annulus.itests.karaf.Probes.within;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertNotNull;
 import static org.junit.Assert.assertNull;
 import static org.junit.Assert.assertTrue;
@@ -17,6 +18,7 @@ import io.annulus.api.Keyspace;
 import io.annulus.api.KeyspaceMode;
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.Leases;
+import io.annulus.api.feed.KeyListener;
 import io.annulus.itests.karaf.upgrade.ConsumerJars;
 import io.annulus.spi.storage.StorageEngine;
 import io.annulus.spi.storage.TableFigures;
@@ -25,8 +27,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Hashtable;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import javax.inject.Inject;
@@ -155,24 +159,50 @@ public class ConsumerIT {
         Keyspace handle = bundles.getService(service);
         assertTrue(bytesWrittenForZeros(handle) > ZEROS);
 
-        configure("tuned", "compression = zstd\nfilterBits = 16\ntuning = 4");
+        configure("tuned", "compression = zstd\nfilterBits = 16\ntuning = 4\ntimeoutMillis = 4000");
         within(60, () -> handle.settings().storage().tuning() == 4);
 
+        assertEquals(4_000, handle.settings().timeoutMillis());
         assertEquals(List.of(service), services("tuned"));
         assertTrue(bytesWrittenForZeros(handle) < ZEROS / 10);
     }
 
     @Test
+    public void declarationsWithoutEffectAreProblemsWhileTheirBundleRuns() throws Exception {
+        byte[] jar = ConsumerJars.jar(
+                Map.of("Bundle-SymbolicName", "careless", "Import-Package", "io.annulus.api"),
+                Map.of(
+                        "OSGI-INF/configurator/annulus.json",
+                        "{\"annulus.keyspace-stock\": {}}".getBytes(UTF_8),
+                        "OSGI-INF/blueprint/beans.xml",
+                        "<reference interface='io.annulus.api.Leases'/>".getBytes(UTF_8)));
+        Bundle careless = bundles.installBundle("test:careless", new ByteArrayInputStream(jar));
+        careless.start();
+        BundleContext own = careless.getBundleContext();
+        own.getService(within(60, () -> own.getServiceReference(Leases.class), Objects::nonNull));
+        own.registerService(KeyListener.class, (key, now) -> {}, new Hashtable<>(Map.of("kv.keyspace", "default")));
+
+        for (String advice :
+                List.of("annulus.keyspace~stock", "@Requirement", "Add the filter", "Set either kv.watch")) {
+            within(30, () -> annulus.problems().toString(), problems -> problems.contains(advice));
+        }
+        careless.uninstall();
+        assertFalse(annulus.problems().toString().contains("careless"));
+    }
+
+    @Test
     public void refusedKeyspaceIsServedOnceItsFileIsCorrected() throws Exception {
         Path log = Path.of(System.getProperty("karaf.log"), "karaf.log");
+        String file = "annulus.keyspace-mended.cfg";
         for (int wrong : List.of(98, 99)) {
             configure("mended", "tuning = " + wrong);
             within(
                     60,
                     () -> Files.readString(log).contains("tuning = '" + wrong + "' is invalid. Allowed: -8 to 8")
-                            && services("mended").isEmpty());
+                            && !file.equals(annulus.keyspaceSources().get("mended")));
 
             configure("mended", "tuning = 1");
+            within(60, () -> file.equals(annulus.keyspaceSources().get("mended")));
             assertEquals(
                     1,
                     bundles.getService(awaitService("mended"))

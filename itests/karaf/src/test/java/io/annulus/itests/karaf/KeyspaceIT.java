@@ -6,6 +6,7 @@ import static io.annulus.itests.karaf.Probes.within;
 import static org.junit.Assert.assertArrayEquals;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
+import static org.junit.Assert.assertNull;
 import static org.junit.Assert.assertTrue;
 import static org.ops4j.pax.exam.CoreOptions.options;
 import static org.ops4j.pax.exam.karaf.options.KarafDistributionOption.editConfigurationFilePut;
@@ -185,13 +186,31 @@ public class KeyspaceIT {
             }
         };
         bundles.addServiceListener(consumer, "(objectClass=" + Keyspace.class.getName() + ")");
-        await(annulus.drain(5_000));
-        // They are taken back beside that; where they are not yet, there is nothing to be offered anew.
-        within(30, () -> bundles.getServiceReference(Keyspace.class) == null);
+        await(annulus.drain(20_000));
+        assertNull(bundles.getServiceReference(Keyspace.class));
         annulus.undoDrain();
         for (int keyspaces = 0; keyspaces < 3; keyspaces++) {
             Object answer = told.poll(30, TimeUnit.SECONDS);
             assertTrue(String.valueOf(answer), answer instanceof ReadResult);
+        }
+        bundles.removeServiceListener(consumer);
+    }
+
+    @Test
+    public void aReferenceWithoutAFilterNeverSeesOnlyAnotherKeyspace() throws Exception {
+        BlockingQueue<Object> best = new LinkedBlockingQueue<>();
+        ServiceListener consumer = event -> {
+            if (!"default".equals(event.getServiceReference().getProperty("kv.keyspace"))) {
+                best.add(bundles.getServiceReference(Keyspace.class).getProperty("kv.keyspace"));
+            }
+        };
+        bundles.addServiceListener(consumer, "(objectClass=" + Keyspace.class.getName() + ")");
+
+        await(annulus.drain(20_000));
+        annulus.undoDrain();
+
+        for (int event = 0; event < 4; event++) {
+            assertEquals("default", best.poll(30, TimeUnit.SECONDS));
         }
         bundles.removeServiceListener(consumer);
     }

@@ -1,13 +1,19 @@
 package io.annulus.itests.karaf;
 
 import static io.annulus.exam.AnnulusOptions.annulus;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
 import static org.ops4j.pax.exam.CoreOptions.options;
 
 import io.annulus.api.Annulus;
+import io.annulus.api.Keyspace;
+import io.annulus.api.WriteResult;
+import io.annulus.api.feed.Subscription;
 import io.annulus.api.watch.NodeWatch;
+import io.annulus.itests.karaf.upgrade.ConsumerJars;
+import java.io.ByteArrayInputStream;
 import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
 import java.util.Dictionary;
@@ -15,8 +21,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import javax.inject.Inject;
@@ -54,6 +62,7 @@ public class RestartRaceIT {
             "io.annulus.api.region.Regions", "regions"));
 
     private static final long PATIENCE_SECONDS = 90;
+    private static final byte[] KEY = "state".getBytes(UTF_8);
 
     /** How long a start is held up, so that the restart reaches it. */
     private static final long HOLD_MILLIS = 700;
@@ -130,6 +139,59 @@ public class RestartRaceIT {
     }
 
     @Test
+    public void aBoundServiceTakesALastWriteAtEachPlannedStop() throws Exception {
+        List<Callable<?>> stops = List.of(
+                this::drainAndUndo,
+                () -> set("annulus.replication", "hedge.percent", "6"),
+                () -> set("annulus.storage", "flush.seconds", "300"),
+                this::restartReplication);
+        for (Callable<?> stop : stops) {
+            Keyspace keyspace = context.getService(context.getServiceReference(Keyspace.class));
+            long before = serviceId(Keyspace.class.getName());
+            CompletableFuture<Object> saved = new CompletableFuture<>();
+            ServiceListener user = event -> saved.complete(keyspace.put(KEY, KEY)
+                    .toCompletableFuture()
+                    .handle((written, failure) -> failure == null ? written : failure)
+                    .join());
+            context.addServiceListener(user, "(objectClass=" + Keyspace.class.getName() + ")");
+
+            stop.call();
+
+            Object result = saved.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+            assertTrue(stops.indexOf(stop) + ": " + result, result instanceof WriteResult);
+            context.removeServiceListener(user);
+            await("the next service", () -> serviceId(Keyspace.class.getName()) > before);
+            awaitHealthy();
+        }
+    }
+
+    /** No Blueprint container runs here. Its proxy, too, gets the service with the bundle's context, and again only at the next call. */
+    @Test
+    public void theWatchOfABlueprintBundleOutlivesARestartAndEndsWithItsBundle() throws Exception {
+        byte[] jar = ConsumerJars.jar(
+                Map.of("Bundle-SymbolicName", "beans", "Import-Package", "io.annulus.api"),
+                Map.of("OSGI-INF/blueprint/beans.xml", "<blueprint/>".getBytes(UTF_8)));
+        Bundle beans = context.installBundle("test:beans", new ByteArrayInputStream(jar));
+        beans.start();
+        BlockingQueue<Integer> seen = new LinkedBlockingQueue<>();
+        Subscription watch = beans.getBundleContext()
+                .getService(context.getServiceReference(Keyspace.class))
+                .watch(
+                        "tax".getBytes(UTF_8),
+                        (key, now) -> seen.add(now.values().size()));
+        long before = serviceId(Keyspace.class.getName());
+
+        set("annulus.replication", "hedge.percent", "7");
+        await("the next service", () -> serviceId(Keyspace.class.getName()) > before);
+        run("kv:put tax 20");
+
+        await("the change", () -> seen.contains(1));
+        assertFalse(watch.ended().toCompletableFuture().isDone());
+        beans.uninstall();
+        assertTrue(watch.ended().toCompletableFuture().isCompletedExceptionally());
+    }
+
+    @Test
     public void aStoppedBundleIsAProblem() throws Exception {
         bundle("repair").stop();
         assertReported("bundle:start io.annulus.repair");
@@ -148,6 +210,20 @@ public class RestartRaceIT {
         set("annulus.repair", "served.pages", "many");
         assertReported("served.pages = 'many'");
         set("annulus.repair", "served.pages", "4");
+    }
+
+    private Annulus drainAndUndo() throws Exception {
+        Annulus annulus = node().orElseThrow();
+        Probes.await(annulus.drain(20_000));
+        annulus.undoDrain();
+        return annulus;
+    }
+
+    private Bundle restartReplication() throws Exception {
+        Bundle replication = bundle("replication");
+        replication.stop();
+        replication.start();
+        return replication;
     }
 
     private void assertReported(String text) throws Exception {
@@ -179,11 +255,12 @@ public class RestartRaceIT {
         context.removeServiceListener(listener);
     }
 
-    private void set(String pid, String key, String value) throws Exception {
+    private String set(String pid, String key, String value) throws Exception {
         org.osgi.service.cm.Configuration configuration = admin.getConfiguration(pid, "?");
         Dictionary<String, Object> properties = configuration.getProperties();
         properties.put(key, value);
         configuration.update(properties);
+        return value;
     }
 
     /** Of the parts and the keyspace, as far as they are offered. */

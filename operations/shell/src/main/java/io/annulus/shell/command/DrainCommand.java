@@ -22,8 +22,8 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
 @Command(
         scope = "kv",
         name = "drain",
-        description = "Prepares this node for shutdown. The node refuses new operations, completes those in"
-                + " flight, unregisters its keyspace services, delivers its hints and flushes its"
+        description = "Prepares this node for shutdown. The node unregisters its keyspace services, refuses new"
+                + " operations, completes those in flight, delivers its hints and flushes its"
                 + " memtables. An orderly shutdown does the same with a time limit of a few seconds.")
 public final class DrainCommand extends NodeAction {
 

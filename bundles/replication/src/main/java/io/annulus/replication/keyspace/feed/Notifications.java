@@ -30,7 +30,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** The watches and feeds of one consumer's handle. Any thread; never blocks. */
-public final class Notifications {
+public final class Notifications implements Subscriptions {
     private final CheckedKeys keys;
     private final Caller caller;
     private final RecordFormat versioning;
@@ -45,11 +45,12 @@ public final class Notifications {
     }
 
     /** Without syncs there are no atomic reads, so a session keeps the watch from going back, until a crash undoes what it saw. */
+    @Override
     public Subscription watch(byte[] key, KeyListener listener) {
         AtomicReference<Session> session = new AtomicReference<>(Session.begin());
-        Supplier<CompletionStage<ReadResult>> read = isSynced()
-                ? () -> keys.protocol().getUnmerged(caller, key, ReadOptions.atomic())
-                : () -> keys.protocol()
+        Supplier<CompletionStage<ReadResult>> read = () -> isSynced()
+                ? keys.protocol().getUnmerged(caller, key, ReadOptions.atomic())
+                : keys.protocol()
                         .getUnmerged(caller, key, ReadOptions.quorum().withSession(session.get()))
                         .whenComplete((result, failure) -> {
                             if (failure instanceof GuaranteeNotMetException) {
@@ -65,6 +66,7 @@ public final class Notifications {
                 .start();
     }
 
+    @Override
     public Subscription follow(FeedCursor cursor, KeyListener listener) {
         requireFeed(cursor);
         Optional<FeedWaits> waits = Optional.of(new FeedWaits(caller.node()));

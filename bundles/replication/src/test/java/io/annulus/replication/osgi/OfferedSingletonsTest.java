@@ -10,7 +10,6 @@ import io.annulus.api.Singleton;
 import io.annulus.spi.health.Callbacks;
 import io.annulus.spi.runtime.EventLoop;
 import io.annulus.spi.runtime.NodeRuntime;
-import java.util.Hashtable;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,11 +20,11 @@ import java.util.concurrent.Phaser;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
+import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.ServiceReference;
-import org.osgi.framework.ServiceRegistration;
 
-class OfferedLeasesTest {
+class OfferedSingletonsTest {
     private static final List<String> NAMES = List.of("mail", "billing", "reports");
 
     private final List<String> events = new CopyOnWriteArrayList<>();
@@ -34,30 +33,28 @@ class OfferedLeasesTest {
     void singletonsStopSideBySideAndBeforeTheirHandlesClose() {
         Phaser allAreStopping = new Phaser(NAMES.size());
 
-        offer(task -> new Thread(task).start(), allAreStopping::arriveAndAwaitAdvance)
-                .close();
+        offerAndWithdraw(task -> new Thread(task).start(), allAreStopping::arriveAndAwaitAdvance);
 
         assertEachStoppedOnce();
     }
 
     @Test
     void singletonsStopEvenIfTheRuntimeHasClosed() {
-        offer(
-                        task -> {
-                            throw new RejectedExecutionException("closed");
-                        },
-                        () -> {})
-                .close();
+        offerAndWithdraw(
+                task -> {
+                    throw new RejectedExecutionException("closed");
+                },
+                () -> {});
 
         assertEachStoppedOnce();
     }
 
     private void assertEachStoppedOnce() {
         assertEquals(Set.copyOf(NAMES), Set.copyOf(events.subList(0, NAMES.size())));
-        assertEquals(List.of("handle", "handle", "handle", "unregister"), events.subList(NAMES.size(), events.size()));
+        assertEquals(List.of("handle", "handle", "handle"), events.subList(NAMES.size(), events.size()));
     }
 
-    private OfferedLeases offer(Callbacks apart, Runnable stop) {
+    private void offerAndWithdraw(Callbacks apart, Runnable stop) {
         Leases leases = fake(Leases.class, Map.of("run", arguments -> (Candidacy) () -> {
             stop.run();
             events.add((String) arguments[0]);
@@ -76,22 +73,29 @@ class OfferedLeasesTest {
         BundleContext context = fake(
                 BundleContext.class,
                 Map.of(
-                        "registerService",
-                                any -> fake(
-                                        ServiceRegistration.class,
-                                        Map.of("unregister", none -> events.add("unregister"))),
                         "getServiceReferences",
                                 any -> NAMES.stream()
-                                        .map(OfferedLeasesTest::singleton)
+                                        .map(OfferedSingletonsTest::singleton)
                                         .toArray(ServiceReference<?>[]::new),
                         "getService", any -> fake(Singleton.class, Map.of()),
                         "ungetService", any -> true));
-        return new OfferedLeases(context, runtime, handles, new Hashtable<>(Map.of("kv.keyspace", "jobs")), "node");
+        OfferedSingletons singletons = new OfferedSingletons(context, runtime, "node");
+        singletons.offer("other", handles);
+        singletons.offer("jobs", handles);
+        singletons.withdraw("other", handles);
+        assertEquals(List.of(), events);
+        singletons.withdraw("jobs", handles);
     }
 
     private static ServiceReference<?> singleton(String name) {
         Map<String, String> properties = Map.of("kv.keyspace", "jobs", Singleton.NAME, name);
-        return fake(ServiceReference.class, Map.of("getProperty", key -> properties.get(key[0])));
+        return fake(
+                ServiceReference.class,
+                Map.of(
+                        "getProperty",
+                        key -> properties.get(key[0]),
+                        "getBundle",
+                        none -> fake(Bundle.class, Map.of())));
     }
 
     /** Other methods return null. */
