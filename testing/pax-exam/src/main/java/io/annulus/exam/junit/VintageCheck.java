@@ -23,7 +23,7 @@ public final class VintageCheck implements LauncherDiscoveryListener {
             // By its text, because JUnit 4 may be missing too.
             if (Arrays.toString(selector.getJavaClass().getAnnotations()).contains(RUNNER)) {
                 throw new IllegalStateException(selector.getClassName()
-                        + " cannot run without JUnit's vintage engine. Use maven-failsafe-plugin 3.7.0 or newer, which"
+                        + " cannot run without JUnit's vintage engine. Use maven-failsafe-plugin 3.6.0 or newer, which"
                         + " adds it, or add the test dependency junit-vintage-engine in the version of your JUnit.");
             }
         }
