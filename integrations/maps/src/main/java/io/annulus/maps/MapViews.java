@@ -94,7 +94,7 @@ final class MapViews {
 
         @Override
         public final boolean equals(Object other) {
-            return other instanceof Set<?> set && Set.of(toArray()).equals(set);
+            return other instanceof Set<?> set && Set.copyOf(List.of(toArray())).equals(set);
         }
 
         @Override
