@@ -10,6 +10,7 @@ import io.annulus.api.backup.Backups;
 import io.annulus.shell.CommandException;
 import io.annulus.shell.Node;
 import io.annulus.shell.Spans;
+import io.annulus.shell.TrailingOptions;
 import io.annulus.support.json.JsonObject;
 import io.annulus.support.path.UserPaths;
 import java.io.IOException;
@@ -58,6 +59,9 @@ public final class BackupCommand extends ListAction {
                     "For list, verify, gaps and restore: the folder of a backup on this node, or a directory, of which the last backup is used. By default the configured directory.")
     String path;
 
+    @Argument(index = 2, name = TrailingOptions.NAME, multiValued = true, description = TrailingOptions.DESCRIPTION)
+    List<String> trailing;
+
     @Option(
             name = "-k",
             aliases = "--keyspace",
@@ -80,7 +84,7 @@ public final class BackupCommand extends ListAction {
         }
         if (path != null && Set.of("status", "create", "abandon", "end-series").contains(action)) {
             throw new CommandException("kv:backup " + action + " takes no path, but got '" + path
-                    + "'. Put options before the action, and the directory in annulus.backup.cfg.");
+                    + "'. Set the directory in annulus.backup.cfg.");
         }
         Backups backups = node.await(Backups.class);
         Set<String> chosen = keyspaces == null ? Set.of() : new TreeSet<>(keyspaces);

@@ -4,9 +4,12 @@ import io.annulus.api.Keyspace;
 import io.annulus.api.WriteOptions;
 import io.annulus.shell.Answers;
 import io.annulus.shell.Node;
+import io.annulus.shell.TrailingOptions;
 import io.annulus.support.json.JsonObject;
 import java.io.PrintStream;
+import java.util.List;
 import java.util.Optional;
+import org.apache.karaf.shell.api.action.Argument;
 import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 
@@ -14,6 +17,9 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
 @Service
 @Command(scope = "kv", name = "delete", description = "Deletes a key, whether or not it has a value.")
 public final class DeleteCommand extends WriteAction {
+
+    @Argument(index = 1, name = TrailingOptions.NAME, multiValued = true, description = TrailingOptions.DESCRIPTION)
+    List<String> trailing;
 
     @Override
     void run(Node node, Keyspace keyspace, byte[] key, PrintStream out) throws Exception {

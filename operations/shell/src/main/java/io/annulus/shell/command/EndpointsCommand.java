@@ -6,11 +6,13 @@ import io.annulus.api.ring.Token;
 import io.annulus.shell.Answers;
 import io.annulus.shell.Bytes;
 import io.annulus.shell.Node;
+import io.annulus.shell.TrailingOptions;
 import io.annulus.shell.Words;
 import io.annulus.support.json.JsonObject;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.apache.karaf.shell.api.action.Argument;
 import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 
@@ -24,6 +26,9 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
 public final class EndpointsCommand extends KeyAction {
 
     private static final int TIMEOUT_MILLIS = 2_000;
+
+    @Argument(index = 1, name = TrailingOptions.NAME, multiValued = true, description = TrailingOptions.DESCRIPTION)
+    List<String> trailing;
 
     @Override
     void run(Node node, Keyspace keyspace, byte[] key, PrintStream out) throws Exception {

@@ -18,6 +18,7 @@ import io.annulus.shell.Answers;
 import io.annulus.shell.CommandException;
 import io.annulus.shell.Node;
 import io.annulus.shell.Receipts;
+import io.annulus.shell.TrailingOptions;
 import io.annulus.shell.Words;
 import io.annulus.support.json.JsonObject;
 import java.io.PrintStream;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.apache.karaf.shell.api.action.Argument;
 import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.Completion;
 import org.apache.karaf.shell.api.action.Option;
@@ -51,6 +53,9 @@ public final class ExplainCommand extends KeyAction {
             value = StringsCompleter.class,
             values = {"one", "quorum", "all", "atomic"})
     String replicas;
+
+    @Argument(index = 1, name = TrailingOptions.NAME, multiValued = true, description = TrailingOptions.DESCRIPTION)
+    List<String> trailing;
 
     @Override
     void run(Node node, Keyspace keyspace, byte[] key, PrintStream out) throws Exception {

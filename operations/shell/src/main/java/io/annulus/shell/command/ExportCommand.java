@@ -4,10 +4,12 @@ import io.annulus.api.Keyspace;
 import io.annulus.api.transfer.Export;
 import io.annulus.api.transfer.FileFormat;
 import io.annulus.shell.Node;
+import io.annulus.shell.TrailingOptions;
 import io.annulus.shell.transfer.JsonLines;
 import io.annulus.support.path.UserPaths;
 import java.io.PrintStream;
 import java.nio.file.Path;
+import java.util.List;
 import org.apache.karaf.shell.api.action.Argument;
 import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.Option;
@@ -43,6 +45,9 @@ public final class ExportCommand extends KeyspaceAction {
 
     @Argument(name = "file", required = true, description = "File to create.")
     String file;
+
+    @Argument(index = 1, name = TrailingOptions.NAME, multiValued = true, description = TrailingOptions.DESCRIPTION)
+    List<String> trailing;
 
     @Override
     protected void run(Node node, PrintStream out) throws Exception {

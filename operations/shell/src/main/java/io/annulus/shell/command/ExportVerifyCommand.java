@@ -5,11 +5,13 @@ import io.annulus.api.Keyspace;
 import io.annulus.api.transfer.Export;
 import io.annulus.shell.Keyspaces;
 import io.annulus.shell.Node;
+import io.annulus.shell.TrailingOptions;
 import io.annulus.shell.osgi.NodeAction;
 import io.annulus.support.path.UserPaths;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import java.util.Set;
 import org.apache.karaf.shell.api.action.Argument;
 import org.apache.karaf.shell.api.action.Command;
@@ -26,6 +28,9 @@ public final class ExportVerifyCommand extends NodeAction {
 
     @Argument(name = "file", required = true, description = "File on this node.")
     String file;
+
+    @Argument(index = 1, name = TrailingOptions.NAME, multiValued = true, description = TrailingOptions.DESCRIPTION)
+    List<String> trailing;
 
     @Override
     protected void run(Node node, PrintStream out) throws Exception {

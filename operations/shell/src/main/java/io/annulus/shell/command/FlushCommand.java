@@ -3,6 +3,7 @@ package io.annulus.shell.command;
 import io.annulus.shell.CommandException;
 import io.annulus.shell.Node;
 import io.annulus.shell.Spans;
+import io.annulus.shell.TrailingOptions;
 import io.annulus.shell.osgi.KeyspaceCompleter;
 import io.annulus.spi.storage.Job;
 import io.annulus.spi.storage.StorageEngine;
@@ -35,6 +36,9 @@ public final class FlushCommand extends ListAction {
                     "Show only this keyspace. All keyspaces are flushed together, because they share one commit log.")
     @Completion(KeyspaceCompleter.class)
     String name;
+
+    @Argument(index = 1, name = TrailingOptions.NAME, multiValued = true, description = TrailingOptions.DESCRIPTION)
+    List<String> trailing;
 
     @Option(name = "--timeout", description = "How long to wait. The flush continues after the timeout.")
     String timeout = "60s";

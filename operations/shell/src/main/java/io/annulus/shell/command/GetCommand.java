@@ -10,12 +10,14 @@ import io.annulus.shell.Answers;
 import io.annulus.shell.Bytes;
 import io.annulus.shell.Node;
 import io.annulus.shell.Receipts;
+import io.annulus.shell.TrailingOptions;
 import io.annulus.support.json.JsonObject;
 import java.io.PrintStream;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.apache.karaf.shell.api.action.Argument;
 import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.Completion;
 import org.apache.karaf.shell.api.action.Option;
@@ -63,6 +65,9 @@ public final class GetCommand extends SessionAction {
                     "Print when the key expires. With --json, a key that expires gets the fields expiresMillis and"
                             + " remainingMillis.")
     boolean showExpiry;
+
+    @Argument(index = 1, name = TrailingOptions.NAME, multiValued = true, description = TrailingOptions.DESCRIPTION)
+    List<String> trailing;
 
     @Override
     void run(Node node, Keyspace keyspace, byte[] key, PrintStream out) throws Exception {

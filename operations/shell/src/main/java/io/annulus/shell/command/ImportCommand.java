@@ -4,6 +4,7 @@ import io.annulus.api.Keyspace;
 import io.annulus.api.transfer.FileFormat;
 import io.annulus.api.transfer.Import;
 import io.annulus.shell.Node;
+import io.annulus.shell.TrailingOptions;
 import io.annulus.support.path.UserPaths;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -45,6 +46,9 @@ public final class ImportCommand extends KeyspaceAction {
 
     @Argument(name = "file", required = true, description = "File on this node.")
     String file;
+
+    @Argument(index = 1, name = TrailingOptions.NAME, multiValued = true, description = TrailingOptions.DESCRIPTION)
+    List<String> trailing;
 
     @Override
     protected void run(Node node, PrintStream out) throws Exception {

@@ -51,13 +51,8 @@ public final class KeyspaceCreateCommand extends NodeAction {
                 node.annulus().createKeyspace(keyspace, allSettings()), "Keyspace '" + keyspace + "' is created.", out);
     }
 
-    Map<String, String> allSettings() throws CommandException, IllegalAccessException {
+    Map<String, String> allSettings() throws CommandException {
         List<String> words = new ArrayList<>(Objects.requireNonNullElse(settings, List.of()));
-        int firstOption =
-                (int) words.stream().takeWhile(word -> !word.startsWith("-")).count();
-        List<String> options = words.subList(firstOption, words.size());
-        TrailingOptions.apply(this, options);
-        options.clear();
         Optional.ofNullable(mode).ifPresent(value -> words.add("mode=" + value));
         Optional.ofNullable(copies).ifPresent(value -> words.add("copies=" + value));
         return KeyspaceWords.settings(words);

@@ -1,6 +1,7 @@
 package io.annulus.shell.command;
 
 import io.annulus.shell.Node;
+import io.annulus.shell.TrailingOptions;
 import io.annulus.shell.osgi.KeyspaceCompleter;
 import io.annulus.shell.osgi.NodeAction;
 import java.io.PrintStream;
@@ -24,11 +25,7 @@ public final class KeyspaceDropCommand extends NodeAction {
     @Completion(KeyspaceCompleter.class)
     String keyspace;
 
-    @Argument(
-            index = 1,
-            name = "options",
-            multiValued = true,
-            description = "The options may also follow the arguments.")
+    @Argument(index = 1, name = TrailingOptions.NAME, multiValued = true, description = TrailingOptions.DESCRIPTION)
     List<String> trailing;
 
     @Option(name = "--confirm", description = "The name of the keyspace again.", valueToShowInHelp = "")
@@ -44,7 +41,6 @@ public final class KeyspaceDropCommand extends NodeAction {
 
     @Override
     protected void run(Node node, PrintStream out) throws Exception {
-        TrailingOptions.apply(this, trailing);
         if (reuse) {
             Wipes.await(
                     node.annulus().reuseKeyspace(keyspace),

@@ -4,6 +4,7 @@ import io.annulus.api.Annulus;
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.shell.Keyspaces;
 import io.annulus.shell.Node;
+import io.annulus.shell.TrailingOptions;
 import io.annulus.shell.osgi.KeyspaceCompleter;
 import io.annulus.spi.storage.StorageEngine;
 import io.annulus.spi.storage.StorageFigures;
@@ -26,6 +27,9 @@ public final class KeyspaceStatsCommand extends ListAction {
     @Argument(name = "keyspace", description = "Show the details of this keyspace.")
     @Completion(KeyspaceCompleter.class)
     String name;
+
+    @Argument(index = 1, name = TrailingOptions.NAME, multiValued = true, description = TrailingOptions.DESCRIPTION)
+    List<String> trailing;
 
     @Override
     protected void run(Node node, PrintStream out) throws Exception {

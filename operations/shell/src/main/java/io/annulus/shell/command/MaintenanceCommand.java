@@ -5,6 +5,7 @@ import io.annulus.api.cluster.NodeId;
 import io.annulus.shell.CommandException;
 import io.annulus.shell.Node;
 import io.annulus.shell.Spans;
+import io.annulus.shell.TrailingOptions;
 import io.annulus.support.json.Json;
 import java.io.PrintStream;
 import java.util.List;
@@ -33,6 +34,9 @@ public final class MaintenanceCommand extends ListAction {
 
     @Argument(index = 1, name = "span", description = "Maximum duration, such as 90m, up to 30d. Defaults to 1h.")
     String span;
+
+    @Argument(index = 2, name = TrailingOptions.NAME, multiValued = true, description = TrailingOptions.DESCRIPTION)
+    List<String> trailing;
 
     @Override
     protected void run(Node node, PrintStream out) throws Exception {

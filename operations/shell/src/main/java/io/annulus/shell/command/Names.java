@@ -3,7 +3,7 @@ package io.annulus.shell.command;
 import io.annulus.shell.CommandException;
 import java.util.List;
 
-/** What is typed behind a command's options. Karaf takes an option that stands there for one more name. */
+/** The names that a command is given. An option in the place of a required name is a mistake. */
 final class Names {
 
     private Names() {}
@@ -12,7 +12,7 @@ final class Names {
     static List<String> any(List<String> typed) throws CommandException {
         for (String name : typed) {
             if (name.startsWith("-")) {
-                throw new CommandException("Option " + name + " follows an argument. Put options before arguments.");
+                throw new CommandException("Expected a name, but got " + name + ". Put options before or after all arguments.");
             }
         }
         return typed;

@@ -5,8 +5,10 @@ import io.annulus.api.WriteFate;
 import io.annulus.api.WriteId;
 import io.annulus.shell.Answers;
 import io.annulus.shell.Node;
+import io.annulus.shell.TrailingOptions;
 import io.annulus.shell.Words;
 import java.io.PrintStream;
+import java.util.List;
 import org.apache.karaf.shell.api.action.Argument;
 import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
@@ -27,6 +29,9 @@ public final class OutcomeCommand extends KeyAction {
             required = true,
             description = "Write id, as reported in the error of kv:put or kv:delete.")
     String id;
+
+    @Argument(index = 2, name = TrailingOptions.NAME, multiValued = true, description = TrailingOptions.DESCRIPTION)
+    List<String> trailing;
 
     @Override
     void run(Node node, Keyspace keyspace, byte[] key, PrintStream out) throws Exception {

@@ -10,9 +10,11 @@ import io.annulus.shell.Answers;
 import io.annulus.shell.Bytes;
 import io.annulus.shell.Node;
 import io.annulus.shell.Spans;
+import io.annulus.shell.TrailingOptions;
 import java.io.PrintStream;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.karaf.shell.api.action.Argument;
@@ -58,6 +60,9 @@ public final class PutCommand extends WriteAction {
     @Argument(index = 1, name = "value", required = true, description = "Value.")
     String typedValue;
 
+    @Argument(index = 2, name = TrailingOptions.NAME, multiValued = true, description = TrailingOptions.DESCRIPTION)
+    List<String> trailing;
+
     @Override
     void run(Node node, Keyspace plain, byte[] key, PrintStream out) throws Exception {
         Keyspace keyspace = expires == null ? plain : plain.withExpiry(expiry());
@@ -67,6 +72,9 @@ public final class PutCommand extends WriteAction {
             options = options.withTtlMillis(Spans.ttlMillis("--ttl", ttl));
         }
         checkChoice(keyspace);
+        if (!json && TrailingOptions.isOption(this, typedValue)) {
+            out.println("'" + typedValue + "' was taken as the value, not as an option.");
+        }
         if (ifAbsent || ifVersion != null) {
             writeIf(keyspace, key, expectedVersion().orElse(Expected.absent()), Optional.of(value), options, out);
             return;

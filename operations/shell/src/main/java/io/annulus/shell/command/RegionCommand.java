@@ -8,6 +8,7 @@ import io.annulus.shell.Answers;
 import io.annulus.shell.CommandException;
 import io.annulus.shell.Node;
 import io.annulus.shell.Spans;
+import io.annulus.shell.TrailingOptions;
 import io.annulus.shell.Words;
 import io.annulus.shell.osgi.NodeAction;
 import io.annulus.support.config.Unit;
@@ -56,11 +57,7 @@ public final class RegionCommand extends NodeAction {
             description = "Name of the other region, or for promote the keyspace.")
     String region;
 
-    @Argument(
-            index = 2,
-            name = "options",
-            multiValued = true,
-            description = "The options may also follow the arguments.")
+    @Argument(index = 2, name = TrailingOptions.NAME, multiValued = true, description = TrailingOptions.DESCRIPTION)
     List<String> trailing;
 
     @Option(
@@ -116,7 +113,6 @@ public final class RegionCommand extends NodeAction {
 
     @Override
     protected void run(Node node, PrintStream out) throws Exception {
-        TrailingOptions.apply(this, trailing);
         if (!ACTIONS.contains(action)) {
             throw new CommandException("'" + action + "' is not an action. Use one of " + String.join(", ", ACTIONS)
                     + ", and then the region's name.");

@@ -6,6 +6,7 @@ import io.annulus.shell.Answers;
 import io.annulus.shell.CommandException;
 import io.annulus.shell.Node;
 import io.annulus.shell.Spans;
+import io.annulus.shell.TrailingOptions;
 import io.annulus.shell.osgi.NodeAction;
 import io.annulus.shell.osgi.SnapshotCompleter;
 import io.annulus.spi.metadata.Generation;
@@ -14,6 +15,7 @@ import io.annulus.spi.ring.AgreedValues;
 import io.annulus.spi.storage.Snapshots;
 import io.annulus.spi.storage.StorageEngine;
 import java.io.PrintStream;
+import java.util.List;
 import java.util.Optional;
 import org.apache.karaf.shell.api.action.Argument;
 import org.apache.karaf.shell.api.action.Command;
@@ -35,6 +37,9 @@ public final class RestoreCommand extends NodeAction {
     @Argument(name = "name", description = "Snapshot to restore. kv:snapshot list shows the snapshots.")
     @Completion(SnapshotCompleter.class)
     String name;
+
+    @Argument(index = 1, name = TrailingOptions.NAME, multiValued = true, description = TrailingOptions.DESCRIPTION)
+    List<String> trailing;
 
     @Option(name = "--dry-run", description = "Only show what would happen.")
     boolean dryRun;

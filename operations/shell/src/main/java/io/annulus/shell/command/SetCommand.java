@@ -4,6 +4,7 @@ import io.annulus.api.Annulus;
 import io.annulus.shell.CommandException;
 import io.annulus.shell.Node;
 import io.annulus.shell.Spans;
+import io.annulus.shell.TrailingOptions;
 import io.annulus.shell.osgi.SettingCompleter;
 import io.annulus.shell.osgi.SettingsCompleter;
 import io.annulus.shell.setting.Change;
@@ -60,6 +61,9 @@ public final class SetCommand extends ListAction {
             name = "value",
             description = "The new value, as in the file; units such as 32MB or 30s are allowed.")
     String value;
+
+    @Argument(index = 3, name = TrailingOptions.NAME, multiValued = true, description = TrailingOptions.DESCRIPTION)
+    List<String> trailing;
 
     @Option(name = "--for", description = "How long the change lasts, such as 30s, 10m or 2h.")
     String time = "10m";

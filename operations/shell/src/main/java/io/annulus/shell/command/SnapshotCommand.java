@@ -6,6 +6,7 @@ import io.annulus.shell.Answers;
 import io.annulus.shell.CommandException;
 import io.annulus.shell.Node;
 import io.annulus.shell.Spans;
+import io.annulus.shell.TrailingOptions;
 import io.annulus.shell.osgi.SnapshotCompleter;
 import io.annulus.spi.repair.SnapshotWait;
 import io.annulus.spi.storage.Snapshots;
@@ -38,6 +39,9 @@ public final class SnapshotCommand extends ListAction {
             description = "Name of the snapshot to create or delete: 1 to 63 letters, digits, '-' or '_'.")
     @Completion(SnapshotCompleter.class)
     String name;
+
+    @Argument(index = 2, name = TrailingOptions.NAME, multiValued = true, description = TrailingOptions.DESCRIPTION)
+    List<String> trailing;
 
     @Option(name = "--timeout", description = "How long to wait. The operation continues after the timeout.")
     String timeout = "60s";

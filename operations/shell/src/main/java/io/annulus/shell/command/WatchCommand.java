@@ -11,6 +11,7 @@ import io.annulus.shell.Answers;
 import io.annulus.shell.Bytes;
 import io.annulus.shell.CommandException;
 import io.annulus.shell.Node;
+import io.annulus.shell.TrailingOptions;
 import io.annulus.support.json.Json;
 import io.annulus.support.json.JsonObject;
 import java.io.PrintStream;
@@ -65,6 +66,9 @@ public final class WatchCommand extends KeyspaceAction {
 
     @Argument(name = "key", description = "Key to watch.")
     String typedKey;
+
+    @Argument(index = 1, name = TrailingOptions.NAME, multiValued = true, description = TrailingOptions.DESCRIPTION)
+    List<String> trailing;
 
     private long printed;
 

@@ -2,6 +2,7 @@ package io.annulus.shell.osgi;
 
 import io.annulus.shell.CommandException;
 import io.annulus.shell.Node;
+import io.annulus.shell.TrailingOptions;
 import io.annulus.spi.text.ControlCharacters;
 import java.io.PrintStream;
 import java.util.List;
@@ -35,6 +36,7 @@ public abstract class NodeAction implements Action {
     @Override
     public final Object execute() throws Exception {
         BundleContext context = contexts.get(0);
+        applyTrailingOptions();
         CommandGuard.check(context, this);
         try (ServiceNode node = new ServiceNode(context, session)) {
             int exitCode = runOn(node, new SessionConsole(session).output());
@@ -44,6 +46,7 @@ public abstract class NodeAction implements Action {
 
     /** Runs the command in any host, for a user who may run it, and returns its exit code. */
     public final int runOn(WaitingNode node, PrintStream out) throws Exception {
+        applyTrailingOptions();
         Parameters.requireIntact(this);
         try {
             runThroughRestarts(node, out);
@@ -51,6 +54,15 @@ public abstract class NodeAction implements Action {
             throw escaped(e);
         }
         return isAnswerNo ? ANSWER_IS_NO : 0;
+    }
+
+    /** It comes before the check of roles, which must see every option. */
+    private void applyTrailingOptions() throws Exception {
+        try {
+            TrailingOptions.apply(this);
+        } catch (CommandException e) {
+            throw escaped(e);
+        }
     }
 
     /** Karaf prints the message on the console even if the command's output is redirected, so it is always escaped. */

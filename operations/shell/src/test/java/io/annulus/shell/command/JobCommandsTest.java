@@ -193,7 +193,7 @@ class JobCommandsTest extends CommandFixture {
         JobCommand job = new JobCommand();
         job.id = List.of("8", "--follow");
         assertEquals(
-                "Option --follow follows an argument. Put options before arguments.",
+                "Expected a name, but got --follow. Put options before or after all arguments.",
                 failure(() -> job.run(node.node(), out)));
         job.id = List.of("8", "9");
         assertEquals("Expected one argument, but got: 8 9", failure(() -> job.run(node.node(), out)));

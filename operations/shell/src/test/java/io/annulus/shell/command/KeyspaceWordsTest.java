@@ -13,9 +13,7 @@ class KeyspaceWordsTest {
 
     @Test
     void settingsAndOptionsMayFollowTheName() throws Exception {
-        KeyspaceCreateCommand command = new KeyspaceCreateCommand();
-        command.copies = "5";
-        command.settings = List.of("merge=", "feed=true", "--mode", "causal");
+        KeyspaceCreateCommand command = Typed.line(new KeyspaceCreateCommand(), "--copies 5 carts merge= feed=true --mode causal");
 
         assertEquals(Map.of("copies", "5", "merge", "", "feed", "true", "mode", "causal"), command.allSettings());
     }

@@ -10,6 +10,7 @@ import io.annulus.api.region.RegionLink;
 import io.annulus.api.region.Regions;
 import io.annulus.shell.CommandException;
 import io.annulus.shell.Node;
+import io.annulus.shell.TrailingOptions;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -84,6 +85,7 @@ class RegionCommandTest {
         command.action = action;
         command.region = name;
         command.trailing = List.of(options);
+        TrailingOptions.apply(command);
         command.run(node, out);
     }
 }

@@ -25,7 +25,7 @@ final class CommandPage {
             # Commands
 
             Run these commands in Karaf's console, or from a shell with `bin/client "kv:status"` or `./annulus exec 1 "kv:status"`. Put options before
-            arguments. Every command accepts `--help`, which prints the descriptions on this page.
+            or after all arguments. A required argument after the first may begin with `-`. Every command accepts `--help`, which prints the descriptions on this page.
 
             %s
 
