@@ -1,18 +1,12 @@
 package io.annulus.api.map;
 
+import io.annulus.internal.NamedKeys;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 
-/**
- * The keys that belong to one map. Those of a named map are stored as {@code 0xFE "map/" NAME 0xFE KEY}, and the unnamed map has all others.
- * UTF-8 never contains 0xFE, so no text key looks like that, and no name's prefix begins with another's. Immutable.
- */
+/** The keys that belong to one map. A named map has its {@link NamedKeys}, and the unnamed map has all others. Immutable. */
 final class MapName {
     static final MapName NONE = new MapName(new byte[0]);
-
-    private static final int MOST_BYTES = 128;
-    private static final byte MARK = (byte) 0xFE;
-    private static final byte[] NAMED = {MARK, 'm', 'a', 'p', '/'};
 
     private final byte[] prefix;
 
@@ -21,20 +15,11 @@ final class MapName {
     }
 
     static MapName of(String name) {
-        byte[] bytes = Codecs.STRING.encode(name);
-        if (bytes.length == 0 || bytes.length > MOST_BYTES) {
-            throw new IllegalArgumentException("Map name '" + name + "' has " + bytes.length
-                    + " bytes in UTF-8. Use a name of 1 to " + MOST_BYTES + " bytes.");
-        }
-        return new MapName(ByteBuffer.allocate(NAMED.length + bytes.length + 1)
-                .put(NAMED)
-                .put(bytes)
-                .put(MARK)
-                .array());
+        return new MapName(NamedKeys.stored(name, new byte[0]));
     }
 
     boolean owns(byte[] stored) {
-        return prefix.length == 0 ? !startsWith(stored, NAMED) : startsWith(stored, prefix);
+        return prefix.length == 0 ? !NamedKeys.isReserved(stored) : startsWith(stored, prefix);
     }
 
     byte[] stored(byte[] key) {

@@ -20,6 +20,7 @@ import io.annulus.api.watch.NodeEvent;
 import io.annulus.monitoring.metrics.Words;
 import io.annulus.monitoring.quorum.Shares;
 import io.annulus.spi.health.Quorums;
+import io.annulus.spi.map.MapDescription;
 import io.annulus.spi.metadata.BackupState;
 import io.annulus.spi.ring.AgreedValues;
 import io.annulus.spi.storage.Job;
@@ -184,6 +185,7 @@ public final class PageState {
         return new JsonObject()
                 .with("name", settings.name())
                 .with("mode", settings.mode().text())
+                .withIfPresent("map", MapDescription.of(annulus.ring(), settings).map(MapDescription::text))
                 .with("copies", settings.copies())
                 .with("reads", settings.reads())
                 .with("writes", settings.writes())

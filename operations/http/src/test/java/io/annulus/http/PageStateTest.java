@@ -1,6 +1,7 @@
 package io.annulus.http;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.api.HintStatus;
@@ -50,6 +51,15 @@ class PageStateTest {
         assertTrue(state.contains("\"running\":{\"name\":\"19700101T000003Z-ff-3\",\"node\":\"b\""), state);
         assertTrue(state.contains("\"lastGood\":{\"name\":\"19700101T000001Z-ff-1\""), state);
         assertTrue(state.contains("\"restoring\":{\"name\":\"older\"}"), state);
+    }
+
+    @Test
+    void aMapIsShownWithItsGuaranteeAndTypes() {
+        FakeAnnulus node = new FakeAnnulus();
+        assertFalse(PageState.of(FakeScene.scene(node)).contains("\"map\""));
+        node.agreed = node.agreed.with("map/carts", "java.lang.String -> org.example.Cart");
+        String state = PageState.of(FakeScene.scene(node));
+        assertTrue(state.contains("\"map\":\"available: java.lang.String -> org.example.Cart\""), state);
     }
 
     private static Map<NodeId, NodeOpinion> at(long epoch) {

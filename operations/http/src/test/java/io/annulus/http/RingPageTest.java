@@ -123,6 +123,15 @@ class RingPageTest {
                 text("#problems li:nth-child(3)"));
     }
 
+    @Test
+    void showsTheTypesOfAMapAsText() throws IOException, InterruptedException {
+        node.agreed = node.agreed.with("map/carts", "java.lang.String -> <b>Cart</b>");
+        node.nodes = 8;
+        frames.add(PageState.of(FakeScene.scene(node)));
+        awaitNodes(8);
+        assertAnswer("true", text("#keyspaces .map") + " === 'map, available: java.lang.String -> <b>Cart</b>'");
+    }
+
     /** Somebody else's opinion is there without being asked for: first of all one that differs. */
     @Test
     void showsWhatAnotherNodeBelievesBesideIt() throws IOException, InterruptedException {

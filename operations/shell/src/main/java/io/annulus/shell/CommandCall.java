@@ -45,23 +45,23 @@ public record CommandCall(String command, Map<String, String> parameters) {
             backup: action=status action=verify action=gaps path
             count: -k
             drain --check:
-            endpoints: key -k --timeout
-            explain: key -k --timeout -r
+            endpoints: key -k --map --timeout
+            explain: key -k --map --timeout -r
             export-verify: file
-            get: key -k --timeout -r --session --context --receipt --expiry
+            get: key -k --map --timeout -r --session --context --receipt --expiry
             hot-keys: --seconds
             job: job --follow
-            keys: -k -n
+            keys: -k --map -n
             leases: -k
             maintenance:
-            outcome: key id -k --timeout
+            outcome: key id -k --map --timeout
             plan:
             repair --doubts:
             repair --status:
             set: configuration key
             snapshot action=list: --timeout
             upgrade:
-            watch: key -k -n --from
+            watch: key -k --map -n --from
             """);
 
     public boolean isReadOnly() {

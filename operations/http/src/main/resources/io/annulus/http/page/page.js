@@ -124,7 +124,7 @@ function drawKeyspaces(state) {
     return {
       cells: [
         keyspace.name,
-        keyspace.mode,
+        keyspace.map ? element('span', {class: 'map'}, 'map, ' + keyspace.map) : keyspace.mode,
         `${keyspace.copies}, ${keyspace.reads}, ${keyspace.writes}`,
         mark((100 * (1 - keyspace.withoutQuorum)).toFixed(0) + ' %', keyspace.withoutQuorum === 0),
         shownFor('get'),

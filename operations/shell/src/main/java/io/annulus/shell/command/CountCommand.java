@@ -22,7 +22,7 @@ public final class CountCommand extends KeyspaceAction {
     @Override
     protected void run(Node node, PrintStream out) throws Exception {
         AtomicLong keys = new AtomicLong();
-        forKeys(node.keyspace(keyspaceName), key -> keys.incrementAndGet() > 0);
+        forKeys(node.keyspace(keyspaceName()), key -> keys.incrementAndGet() > 0);
         out.println(json ? Json.of(Map.of("keys", keys.get())) : Long.toString(keys.get()));
     }
 }

@@ -68,7 +68,7 @@ public final class ExplainCommand extends KeyAction {
         Token token = Token.of(key);
         Replicas places = ring.replicas(token, keyspace.settings());
         List<ReplicaHolding> before =
-                Answers.await(annulus.endpoints(keyspaceName, key, options.timeoutMillis()), options.timeoutMillis());
+                Answers.await(annulus.endpoints(keyspaceName(), key, options.timeoutMillis()), options.timeoutMillis());
         ReadResult result = Answers.await(keyspace.get(key, options), options.timeoutMillis());
         List<Copy> copies = copies(annulus, places, before, result);
         List<String> reasons = GuaranteeReasons.of(result.receipt(), places.read(), keyspace.settings(), options);

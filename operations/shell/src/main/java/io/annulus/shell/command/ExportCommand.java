@@ -57,7 +57,7 @@ public final class ExportCommand extends KeyspaceAction {
             case "jsonl" -> new JsonLines();
             default -> throw new IllegalArgumentException("Invalid --format '" + format + "'. Use exact or jsonl.");
         };
-        Keyspace keyspace = node.keyspace(keyspaceName);
+        Keyspace keyspace = node.keyspace(keyspaceName());
         Path path = UserPaths.of(file).toAbsolutePath();
         long keys = withProgress(
                 node,

@@ -1,14 +1,16 @@
 package io.annulus.shell.command;
 
+import io.annulus.api.Annulus;
 import io.annulus.api.HotKey;
 import io.annulus.shell.Answers;
-import io.annulus.shell.Bytes;
 import io.annulus.shell.Node;
 import io.annulus.shell.Spans;
+import io.annulus.shell.map.KeyForm;
 import io.annulus.support.config.Unit;
 import io.annulus.support.json.JsonObject;
 import java.io.PrintStream;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.Option;
@@ -33,18 +35,23 @@ public final class HotKeysCommand extends ListAction {
     @Override
     protected void run(Node node, PrintStream out) throws Exception {
         int millis = (int) TimeUnit.SECONDS.toMillis(Spans.parse("--seconds", time, Unit.SECONDS, 1, MOST_SECONDS));
+        Annulus annulus = node.annulus();
         printList(
                 out,
-                Answers.await(node.annulus().hotKeys(millis), millis),
-                this::fields,
+                Answers.await(annulus.hotKeys(millis), millis),
+                hot -> fields(annulus, hot),
                 List.of("Keyspace", "Key", "Reads", "Writes"),
-                hot -> List.of(hot.keyspace(), Bytes.show(hot.key(), hex), hot.reads(), hot.writes()));
+                hot -> List.of(hot.keyspace(), keys(annulus, hot).show(hot.key()), hot.reads(), hot.writes()));
     }
 
-    private JsonObject fields(HotKey hot) {
+    private KeyForm keys(Annulus annulus, HotKey hot) {
+        return new KeyForm(KeyForm.mapOf(annulus, hot.keyspace()), Optional.empty(), hex);
+    }
+
+    private JsonObject fields(Annulus annulus, HotKey hot) {
         return new JsonObject()
                 .with("keyspace", hot.keyspace())
-                .withAll(Bytes.fields("key", hot.key(), hex))
+                .withAll(keys(annulus, hot).fields(hot.key()))
                 .with("reads", hot.reads())
                 .with("writes", hot.writes());
     }

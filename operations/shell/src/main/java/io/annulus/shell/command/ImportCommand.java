@@ -5,11 +5,17 @@ import io.annulus.api.transfer.FileFormat;
 import io.annulus.api.transfer.Import;
 import io.annulus.shell.Node;
 import io.annulus.shell.TrailingOptions;
+import io.annulus.shell.map.KeyForm;
+import io.annulus.shell.map.MapEntries;
 import io.annulus.support.path.UserPaths;
+import java.io.BufferedInputStream;
+import java.io.InputStream;
 import java.io.PrintStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.karaf.shell.api.action.Argument;
@@ -57,10 +63,16 @@ public final class ImportCommand extends KeyspaceAction {
                 .findAny()
                 .orElseThrow(() -> new IllegalArgumentException(
                         "Invalid --existing '" + existing + "'. Use refuse, merge, merge-any-age or overwrite."));
-        Keyspace keyspace = node.keyspace(keyspaceName);
+        Keyspace keyspace = node.keyspace(keyspaceName());
         Path path = UserPaths.of(file).toAbsolutePath();
+        Optional<MapEntries> map = KeyForm.mapOf(node.annulus(), keyspaceName());
         Import.Result result = withProgress(node, out, "Continue it with --resume.", progress -> {
             FileFormat format = ExportFiles.formatOf(path, Set.copyOf(List.of(ignoredFields.split(","))));
+            if (map.isPresent()) {
+                try (InputStream in = new BufferedInputStream(Files.newInputStream(path))) {
+                    map.get().check(format.read(in, keyspace.records()));
+                }
+            }
             return resume
                     ? Import.resume(keyspace, path, format, progress)
                     : Import.run(keyspace, path, format, policy, progress);

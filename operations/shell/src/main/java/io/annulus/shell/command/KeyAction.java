@@ -14,16 +14,13 @@ import org.apache.karaf.shell.api.action.Argument;
 import org.apache.karaf.shell.api.action.Option;
 
 /** A command about one key: the options that all of these share. */
-abstract class KeyAction extends KeyspaceAction {
+abstract class KeyAction extends MapAction {
 
     @Option(
             name = "--timeout",
             description = "Timeout, such as 500ms, 2s or 1m. Defaults to the keyspace's timeoutMillis.",
             valueToShowInHelp = "")
     String timeout;
-
-    @Option(name = "--hex", description = "Read and print keys and values as hexadecimal digits.")
-    boolean hex;
 
     @Option(name = "-j", aliases = "--json", description = "Print one line of JSON.")
     boolean json;
@@ -33,7 +30,8 @@ abstract class KeyAction extends KeyspaceAction {
 
     @Override
     protected final void run(Node node, PrintStream out) throws Exception {
-        run(node, node.keyspace(keyspaceName), Bytes.parse("key", typedKey, hex), out);
+        Keyspace keyspace = open(node);
+        run(node, keyspace, storedKey(keyspace, typedKey), out);
     }
 
     abstract void run(Node node, Keyspace keyspace, byte[] key, PrintStream out) throws Exception;
@@ -51,7 +49,7 @@ abstract class KeyAction extends KeyspaceAction {
 
     /** The first fields of JSON output. */
     final JsonObject fields(byte[] key) {
-        return new JsonObject().with("keyspace", keyspaceName).withAll(Bytes.fields("key", key, hex));
+        return new JsonObject().with("keyspace", keyspaceName()).withAll(keys().fields(key));
     }
 
     final JsonObject fields(Sibling sibling) {

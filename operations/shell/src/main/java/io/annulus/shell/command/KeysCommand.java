@@ -1,6 +1,5 @@
 package io.annulus.shell.command;
 
-import io.annulus.shell.Bytes;
 import io.annulus.shell.Node;
 import io.annulus.support.json.Json;
 import java.io.PrintStream;
@@ -14,8 +13,9 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
 @Command(
         scope = "kv",
         name = "keys",
-        description = "Lists the keys of a keyspace that have a value, in no meaningful order.")
-public final class KeysCommand extends KeyspaceAction {
+        description = "Lists the keys of a keyspace that have a value, in no meaningful order."
+ + " A key of a named TypedMap is shown as [MAP] KEY, and has the JSON fields map and mapKey.")
+public final class KeysCommand extends MapAction {
 
     @Option(
             name = "-n",
@@ -23,9 +23,6 @@ public final class KeysCommand extends KeyspaceAction {
             description = "Stop after this many keys. 0 lists all.",
             valueToShowInHelp = "0")
     long limit;
-
-    @Option(name = "--hex", description = "Print keys as hexadecimal digits.")
-    boolean hex;
 
     @Option(name = "-j", aliases = "--json", description = "Print one line of JSON for each key.")
     boolean json;
@@ -36,8 +33,11 @@ public final class KeysCommand extends KeyspaceAction {
             throw new IllegalArgumentException("Invalid --limit " + limit + ". Use 1 or more, or 0 for all keys.");
         }
         AtomicLong listed = new AtomicLong();
-        forKeys(node.keyspace(keyspaceName), key -> {
-            out.println(json ? Json.of(Bytes.fields("key", key, hex)) : Bytes.show(key, hex));
+        forKeys(open(node), key -> {
+            if (!keys().includes(key)) {
+                return true;
+            }
+            out.println(json ? Json.of(keys().fields(key)) : keys().show(key));
             return listed.incrementAndGet() != limit && !out.checkError();
         });
     }

@@ -27,17 +27,23 @@ import org.apache.karaf.shell.api.action.Option;
 
 /** A command about one keyspace: its option, and what the commands about all its keys share. */
 abstract class KeyspaceAction extends NodeAction {
+    static final String DEFAULT_KEYSPACE = "default";
+
     @Option(
             name = "-k",
             aliases = "--keyspace",
             description = "Keyspace to use. kv:keyspaces lists them.",
-            valueToShowInHelp = "default")
+            valueToShowInHelp = DEFAULT_KEYSPACE)
     @Completion(KeyspaceCompleter.class)
-    String keyspaceName = "default";
+    String keyspaceName;
 
     /** A long operation. */
     interface Work<T> {
         T run(Progress progress) throws IOException, InterruptedException;
+    }
+
+    final String keyspaceName() {
+        return keyspaceName == null ? DEFAULT_KEYSPACE : keyspaceName;
     }
 
     /** Visits the keys that have a value, until the visitor returns false. */

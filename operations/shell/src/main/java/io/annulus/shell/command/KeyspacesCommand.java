@@ -6,10 +6,12 @@ import io.annulus.api.ring.KeyspaceQuorum;
 import io.annulus.api.ring.RingState;
 import io.annulus.shell.Node;
 import io.annulus.shell.Words;
+import io.annulus.spi.map.MapDescription;
 import io.annulus.support.json.JsonObject;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 
@@ -18,7 +20,7 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
 @Command(
         scope = "kv",
         name = "keyspaces",
-        description = "Lists the keyspaces that this node serves, and their settings.")
+        description = "Lists the keyspaces that this node serves, their settings, and the guarantee and types of those that are maps.")
 public final class KeyspacesCommand extends ListAction {
 
     @Override
@@ -38,7 +40,8 @@ public final class KeyspacesCommand extends ListAction {
                             .with("defaultTtlMillis", number(values, "defaultTtlMillis"))
                             .with("merge", values.getOrDefault("merge", ""))
                             .with("feed", Boolean.parseBoolean(values.get("feed")))
-                            .with("maxVersionsBehind", number(values, "maxVersionsBehind"));
+                            .with("maxVersionsBehind", number(values, "maxVersionsBehind"))
+.withIfPresent("map", MapDescription.of(ring, settings).map(KeyspacesCommand::fields));
                 },
                 List.of(
                         "Name",
@@ -54,16 +57,16 @@ public final class KeyspacesCommand extends ListAction {
                         "Compression",
                         "Source",
                         "Max TTL",
-                        "Default TTL"),
+                        "Default TTL", "Map"),
                 settings -> row(
                         settings,
                         Quorums.latest(ring, settings, List.of()),
                         sources.get(settings.name()),
-                        inForce(annulus, settings)));
+                        inForce(annulus, settings), MapDescription.of(ring, settings)));
     }
 
     private static List<?> row(
-            KeyspaceSettings settings, KeyspaceQuorum quorum, String source, Map<String, String> values) {
+            KeyspaceSettings settings, KeyspaceQuorum quorum, String source, Map<String, String> values, Optional<MapDescription> map) {
         return List.of(
                 settings.name(),
                 settings.mode().text(),
@@ -78,7 +81,11 @@ public final class KeyspacesCommand extends ListAction {
                 Words.of(settings.storage().compression()),
                 source,
                 ttl(number(values, "maxTtlMillis")),
-                ttl(number(values, "defaultTtlMillis")));
+                ttl(number(values, "defaultTtlMillis")), map.map(MapDescription::text).orElse("no"));
+    }
+
+    private static JsonObject fields(MapDescription map) {
+        return new JsonObject().with("guarantee", map.guarantee()).with("keyType", map.keyType()).with("valueType", map.valueType());
     }
 
     private static String ttl(long millis) {

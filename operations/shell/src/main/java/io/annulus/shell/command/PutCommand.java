@@ -24,7 +24,7 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
 
 /** {@code kv:put}. */
 @Service
-@Command(scope = "kv", name = "put", description = "Stores or overwrites the value of a key.")
+@Command(scope = "kv", name = "put", description = "Stores or overwrites the value of a key." + " In a map that kv:keyspaces lists, it refuses a key or value that is not of the map's types.")
 public final class PutCommand extends WriteAction {
 
     @Option(
@@ -67,6 +67,7 @@ public final class PutCommand extends WriteAction {
     void run(Node node, Keyspace plain, byte[] key, PrintStream out) throws Exception {
         Keyspace keyspace = expires == null ? plain : plain.withExpiry(expiry());
         byte[] value = Bytes.parse("value", typedValue, hex);
+        keys().map().ifPresent(map -> map.check(key, value));
         WriteOptions options = options(keyspace, key);
         if (ttl != null) {
             options = options.withTtlMillis(Spans.ttlMillis("--ttl", ttl));

@@ -36,8 +36,8 @@ public final class TruncateCommand extends KeyspaceAction {
 
     @Override
     protected void run(Node node, PrintStream out) throws Exception {
-        Keyspace keyspace = node.keyspace(keyspaceName);
-        Wipes.confirm(keyspaceName, confirm);
+        Keyspace keyspace = node.keyspace(keyspaceName());
+        Wipes.confirm(keyspaceName(), confirm);
         if (keyByKey) {
             long keys = withProgress(
                     node,
@@ -46,11 +46,11 @@ public final class TruncateCommand extends KeyspaceAction {
                     progress -> acceptsMissing
                             ? Truncation.runAcceptingMissing(keyspace, progress)
                             : Truncation.run(keyspace, progress));
-            out.println("Deleted " + keys + " keys of keyspace '" + keyspaceName + "'.");
+            out.println("Deleted " + keys + " keys of keyspace '" + keyspaceName() + "'.");
         } else {
             Wipes.await(
-                    node.annulus().truncate(keyspaceName, Wipes.absent(absent)),
-                    "Keyspace '" + keyspaceName + "' is empty.",
+                    node.annulus().truncate(keyspaceName(), Wipes.absent(absent)),
+                    "Keyspace '" + keyspaceName() + "' is empty.",
                     out);
         }
     }

@@ -35,7 +35,7 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
         name = "watch",
         description = "Prints the value of a key now and after each change, until Ctrl-C."
                 + " Without a key it follows the change feed of the keyspace.")
-public final class WatchCommand extends KeyspaceAction {
+public final class WatchCommand extends MapAction {
 
     private static final int LOOK_MILLIS = 50;
 
@@ -54,9 +54,6 @@ public final class WatchCommand extends KeyspaceAction {
             description = "Feed cursor from which to continue, as printed with --json.",
             valueToShowInHelp = "")
     String from;
-
-    @Option(name = "--hex", description = "Read and print keys and values as hexadecimal digits.")
-    boolean hex;
 
     @Option(
             name = "-j",
@@ -80,11 +77,11 @@ public final class WatchCommand extends KeyspaceAction {
                             ? "Invalid --count " + count + ". Use 0 or more."
                             : "--from applies only to the change feed. Leave out the key.");
         }
-        Keyspace keyspace = node.keyspace(keyspaceName);
+        Keyspace keyspace = open(node);
         if (typedKey == null) {
             follow(node, keyspace, out);
         } else {
-            watch(node, keyspace, Bytes.parse("key", typedKey, hex), out);
+            watch(node, keyspace, storedKey(keyspace, typedKey), out);
         }
     }
 
@@ -112,7 +109,7 @@ public final class WatchCommand extends KeyspaceAction {
             page.gap().ifPresent(why -> out.println(json ? Json.of(Map.of("gap", why)) : "(gap) " + why));
             Map<ByteBuffer, Long> tags = new HashMap<>();
             boolean isWhole = true;
-            for (Item item : page.items()) {
+            for (Item item : page.items().stream().filter(each -> keys().includes(each.key())).toList()) {
                 tags.put(ByteBuffer.wrap(item.key()), item.result().tag());
                 isWhole &= goesOn(out);
                 if (isWhole
@@ -149,11 +146,11 @@ public final class WatchCommand extends KeyspaceAction {
                 : List.of();
         if (json) {
             new JsonObject()
-                    .withAll(Bytes.fields("key", key, hex))
+                    .withAll(keys().fields(key))
                     .withEach("values", values, value -> Bytes.fields("value", value, hex))
                     .print(out);
         } else {
-            out.println(Bytes.show(key, hex) + " = "
+            out.println(keys().show(key) + " = "
                     + (values.isEmpty()
                             ? "(absent)"
                             : values.stream()

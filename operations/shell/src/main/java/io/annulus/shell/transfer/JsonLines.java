@@ -5,6 +5,7 @@ import io.annulus.api.bulk.StoredRecord;
 import io.annulus.api.bulk.StoredValue;
 import io.annulus.api.transfer.FileFormat;
 import io.annulus.shell.Bytes;
+import io.annulus.shell.map.KeyForm;
 import io.annulus.shell.transfer.LineParser.Line;
 import io.annulus.support.json.Json;
 import java.io.IOException;
@@ -25,7 +26,7 @@ import java.util.Set;
  * One JSON object on each line, with {@code key} and {@code value} as text, or {@code keyBase64} and {@code valueBase64}. {@code expiresMillis}
  * is the wall time of the expiry. A line with {@code "sibling": true} adds a value to the key of the line before. On import, a key may be a number,
  * a value may be any JSON but null and is then stored as it is written, a null field is absent, and other fields are ignored, unless they seem to hold
- * an expiry or a database.
+ * an expiry or a database. A key of a named map also has {@code map} and {@code mapKey}, which an import accepts in place of the key.
  */
 public final class JsonLines implements FileFormat {
     /** The most characters in a line. The largest value fits even if each of its bytes is escaped. */
@@ -48,6 +49,7 @@ public final class JsonLines implements FileFormat {
             for (StoredValue value : record.values()) {
                 Map<String, Object> fields = new LinkedHashMap<>();
                 add(fields, "key", record.key());
+                fields.putAll(KeyForm.namedFields(record.key()));
                 add(fields, "value", value.bytes());
                 if (value.expiryMillis() != 0) {
                     fields.put("expiresMillis", value.expiryMillis());

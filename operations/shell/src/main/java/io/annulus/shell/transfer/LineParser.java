@@ -11,6 +11,8 @@ import com.fasterxml.jackson.core.json.JsonReadFeature;
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.bulk.StoredValue;
 import io.annulus.api.map.Codecs;
+import io.annulus.internal.NamedKeys;
+import io.annulus.shell.map.KeyForm;
 import io.annulus.shell.transfer.ForeignFields.Kind;
 import java.io.IOException;
 import java.time.Instant;
@@ -23,6 +25,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
@@ -49,6 +52,7 @@ final class LineParser {
             .build();
     private static final Set<String> FIELDS =
             Set.of("key", "keyBase64", "value", "valueBase64", "expiresMillis", "sibling");
+    private static final Set<String> NAMED_FIELDS = Set.of("map", "mapKey");
     private static final Pattern NUMBER = Pattern.compile("[+-]?\\d{1,30}(\\.\\d{0,30})?([eE][+-]?\\d{1,2})?");
     private static final long EARLIEST_EXPIRY_MILLIS =
             Instant.parse("2001-01-01T00:00:00Z").toEpochMilli();
@@ -60,6 +64,7 @@ final class LineParser {
     private final Consumer<String> ignored;
     private final Set<String> seen = new HashSet<>();
     private final Map<String, byte[]> bytes = new HashMap<>();
+    private final Map<String, String> named = new TreeMap<>();
 
     /** The line's first field of each kind that has a value. */
     private final Map<Kind, String> foreign = new EnumMap<>(Kind.class);
@@ -87,7 +92,7 @@ final class LineParser {
             }
             require(parser.nextToken() == null, "it has more than one JSON value");
             Line line = new Line(
-                    required("key"), new StoredValue(required("value"), expiryMillis), isSibling, text.number());
+                    key(), new StoredValue(required("value"), expiryMillis), isSibling, text.number());
             if (expiryMillis == 0) {
                 refuse(
                         Kind.EXPIRY,
@@ -112,6 +117,10 @@ final class LineParser {
         // Python writes a missing cell as NaN.
         if (token == JsonToken.VALUE_NULL
                 || token.isNumeric() && parser.getText().equals("NaN")) {
+            return;
+        }
+        if (NAMED_FIELDS.contains(name) && token.isScalarValue() && !dispensable.contains(name)) {
+            named.put(name, parser.getText());
             return;
         }
         if (!FIELDS.contains(name)) {
@@ -174,6 +183,25 @@ final class LineParser {
             require(one.length == 0 || other.length == 0, "the line has both " + field + " and " + field + "Base64");
             return one.length == 0 ? other : one;
         });
+    }
+
+    /** Beside a key that is not of a named map, {@code map} and {@code mapKey} are another tool's fields. */
+    private byte[] key() {
+        byte[] given = bytes.getOrDefault("key", new byte[0]);
+        if (given.length == 0 && named.keySet().equals(NAMED_FIELDS)) {
+            return NamedKeys.stored(named.get("map"), Codecs.STRING.encode(named.get("mapKey")));
+        }
+        Map<String, Object> expected = KeyForm.namedFields(given);
+        named.forEach((field, content) -> {
+            if (expected.isEmpty()) {
+                ignored.accept(quoted(field));
+            } else {
+                require(
+                        content.isEmpty() || content.equals(expected.get(field)),
+                        "its field '" + field + "' differs from keyBase64, so leave out keyBase64, or map and mapKey");
+            }
+        });
+        return required("key");
     }
 
     private byte[] required(String field) {

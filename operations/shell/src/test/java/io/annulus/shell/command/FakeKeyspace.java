@@ -59,6 +59,8 @@ final class FakeKeyspace implements Keyspace {
             List.of(new ReplicaAnswer("n1", ReplicaAnswer.Role.OWNER, ReplicaAnswer.Outcome.ACKNOWLEDGED, "SYNCED")));
 
     final List<String> asked = new ArrayList<>();
+    final List<byte[]> keys = new ArrayList<>();
+    byte[] lastKey;
     WriteOptions lastWrite;
     Optional<Instant> expires = Optional.empty();
     int siblingsAfterWrite = 1;
@@ -98,6 +100,7 @@ final class FakeKeyspace implements Keyspace {
 
     @Override
     public CompletionStage<ReadResult> get(byte[] key, ReadOptions options) {
+        lastKey = key;
         asked.add(
                 "get " + text(key) + " " + options.level() + " " + options.replicas() + " " + options.timeoutMillis());
         return CompletableFuture.completedFuture(result);
@@ -120,11 +123,13 @@ final class FakeKeyspace implements Keyspace {
 
     @Override
     public CompletionStage<WriteResult> put(byte[] key, byte[] value, WriteOptions options) {
+        lastKey = key;
         return write("put " + text(key) + "=" + text(value), options);
     }
 
     @Override
     public CompletionStage<WriteResult> delete(byte[] key, WriteOptions options) {
+        lastKey = key;
         return write("delete " + text(key), options);
     }
 
@@ -219,7 +224,11 @@ final class FakeKeyspace implements Keyspace {
 
     @Override
     public CompletionStage<Chunk<Item>> iterate(Cursor cursor, ReadOptions options) {
-        throw new UnsupportedOperationException();
+        return CompletableFuture.completedFuture(new Chunk<>(items(), Optional.empty()));
+    }
+
+    private List<Item> items() {
+        return keys.stream().map(key -> new Item(key, result)).toList();
     }
 
     @Override

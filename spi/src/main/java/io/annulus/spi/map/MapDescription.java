@@ -1,0 +1,34 @@
+package io.annulus.spi.map;
+
+import io.annulus.api.KeyspaceSettings;
+import io.annulus.api.ring.RingState;
+import io.annulus.spi.metadata.Definitions;
+import io.annulus.spi.ring.AgreedValues;
+import java.util.Optional;
+
+/**
+ * What the ring records of a keyspace that is a shared map.
+ *
+ * @param guarantee {@code consistent} or {@code available}
+ * @param keyType the name of a class, followed by {@link #OWN_CODEC} if the program converts it itself
+ * @param valueType the same for the values
+ */
+public record MapDescription(String guarantee, String keyType, String valueType) {
+    public static final String OWN_CODEC = " (own codec)";
+
+    private static final String ARROW = " -> ";
+
+    /** Empty if the keyspace is no map. */
+    public static Optional<MapDescription> of(RingState ring, KeyspaceSettings keyspace) {
+        return Definitions.MAP_TYPES
+                .get(AgreedValues.of(ring), keyspace.name())
+                .map(types -> types.split(ARROW, 2))
+                .map(types -> new MapDescription(
+                        keyspace.linearizable() ? "consistent" : "available", types[0], types[types.length - 1]));
+    }
+
+    /** Such as {@code consistent: java.lang.String -> java.lang.Long}. */
+    public String text() {
+        return guarantee + ": " + keyType + ARROW + valueType;
+    }
+}
