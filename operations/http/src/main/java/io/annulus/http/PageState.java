@@ -185,7 +185,8 @@ public final class PageState {
         return new JsonObject()
                 .with("name", settings.name())
                 .with("mode", settings.mode().text())
-                .withIfPresent("map", MapDescription.of(annulus.ring(), settings).map(MapDescription::text))
+                .withIfPresent(
+                        "map", MapDescription.of(annulus.ring(), settings).map(MapDescription::text))
                 .with("copies", settings.copies())
                 .with("reads", settings.reads())
                 .with("writes", settings.writes())

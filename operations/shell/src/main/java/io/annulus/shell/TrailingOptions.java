@@ -110,7 +110,8 @@ public final class TrailingOptions {
             return Long.valueOf(value);
         }
         return option.getType() == List.class
-                ? Stream.concat(texts(option.get(command)).stream(), Stream.of(value)).toList()
+                ? Stream.concat(texts(option.get(command)).stream(), Stream.of(value))
+                        .toList()
                 : value;
     }
 
@@ -128,7 +129,8 @@ public final class TrailingOptions {
         return fields(command, Option.class)
                 .filter(field -> {
                     Option option = field.getAnnotation(Option.class);
-                    return option.name().equals(name) || List.of(option.aliases()).contains(name);
+                    return option.name().equals(name)
+                            || List.of(option.aliases()).contains(name);
                 })
                 .findAny();
     }

@@ -33,7 +33,8 @@ public final class EndpointsCommand extends KeyAction {
     @Override
     void run(Node node, Keyspace keyspace, byte[] key, PrintStream out) throws Exception {
         int patience = timeout == null ? TIMEOUT_MILLIS : timeoutMillis(keyspace);
-        List<ReplicaHolding> holdings = Answers.await(node.annulus().endpoints(keyspaceName(), key, patience), patience);
+        List<ReplicaHolding> holdings =
+                Answers.await(node.annulus().endpoints(keyspaceName(), key, patience), patience);
         if (json) {
             fields(key)
                     .with("token", Token.of(key).toString())

@@ -2,6 +2,7 @@ package io.annulus.shell.command;
 
 import io.annulus.api.transfer.FileFormat;
 import io.annulus.shell.transfer.JsonLines;
+import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -11,7 +12,7 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.Set;
 
-/** Tells the formats of export files apart. */
+/** Opens export files, and tells their formats apart. */
 final class ExportFiles {
     private static final byte[] MANIFEST_START = "annulus-backup ".getBytes(StandardCharsets.US_ASCII);
 
@@ -36,6 +37,10 @@ final class ExportFiles {
                     file + " is empty. Copy it again, or name it *.jsonl if it is JSON Lines without keys.");
         }
         return new JsonLines(dispensableFields);
+    }
+
+    static InputStream open(Path file) throws IOException {
+        return new BufferedInputStream(Files.newInputStream(file));
     }
 
     private static boolean isManifest(Path file) throws IOException {

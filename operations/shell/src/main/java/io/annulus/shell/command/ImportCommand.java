@@ -8,10 +8,8 @@ import io.annulus.shell.TrailingOptions;
 import io.annulus.shell.map.KeyForm;
 import io.annulus.shell.map.MapEntries;
 import io.annulus.support.path.UserPaths;
-import java.io.BufferedInputStream;
 import java.io.InputStream;
 import java.io.PrintStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -69,7 +67,7 @@ public final class ImportCommand extends KeyspaceAction {
         Import.Result result = withProgress(node, out, "Continue it with --resume.", progress -> {
             FileFormat format = ExportFiles.formatOf(path, Set.copyOf(List.of(ignoredFields.split(","))));
             if (map.isPresent()) {
-                try (InputStream in = new BufferedInputStream(Files.newInputStream(path))) {
+                try (InputStream in = ExportFiles.open(path)) {
                     map.get().check(format.read(in, keyspace.records()));
                 }
             }

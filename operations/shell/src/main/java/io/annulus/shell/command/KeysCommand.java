@@ -14,7 +14,7 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
         scope = "kv",
         name = "keys",
         description = "Lists the keys of a keyspace that have a value, in no meaningful order."
- + " A key of a named TypedMap is shown as [MAP] KEY, and has the JSON fields map and mapKey.")
+                + " A key of a named TypedMap is shown as [MAP] KEY, and has the JSON fields map and mapKey.")
 public final class KeysCommand extends MapAction {
 
     @Option(

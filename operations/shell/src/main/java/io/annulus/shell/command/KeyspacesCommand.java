@@ -20,7 +20,8 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
 @Command(
         scope = "kv",
         name = "keyspaces",
-        description = "Lists the keyspaces that this node serves, their settings, and the guarantee and types of those that are maps.")
+        description =
+                "Lists the keyspaces that this node serves, their settings, and the guarantee and types of those that are maps.")
 public final class KeyspacesCommand extends ListAction {
 
     @Override
@@ -41,7 +42,8 @@ public final class KeyspacesCommand extends ListAction {
                             .with("merge", values.getOrDefault("merge", ""))
                             .with("feed", Boolean.parseBoolean(values.get("feed")))
                             .with("maxVersionsBehind", number(values, "maxVersionsBehind"))
-.withIfPresent("map", MapDescription.of(ring, settings).map(KeyspacesCommand::fields));
+                            .withIfPresent(
+                                    "map", MapDescription.of(ring, settings).map(KeyspacesCommand::fields));
                 },
                 List.of(
                         "Name",
@@ -57,16 +59,22 @@ public final class KeyspacesCommand extends ListAction {
                         "Compression",
                         "Source",
                         "Max TTL",
-                        "Default TTL", "Map"),
+                        "Default TTL",
+                        "Map"),
                 settings -> row(
                         settings,
                         Quorums.latest(ring, settings, List.of()),
                         sources.get(settings.name()),
-                        inForce(annulus, settings), MapDescription.of(ring, settings)));
+                        inForce(annulus, settings),
+                        MapDescription.of(ring, settings)));
     }
 
     private static List<?> row(
-            KeyspaceSettings settings, KeyspaceQuorum quorum, String source, Map<String, String> values, Optional<MapDescription> map) {
+            KeyspaceSettings settings,
+            KeyspaceQuorum quorum,
+            String source,
+            Map<String, String> values,
+            Optional<MapDescription> map) {
         return List.of(
                 settings.name(),
                 settings.mode().text(),
@@ -81,11 +89,15 @@ public final class KeyspacesCommand extends ListAction {
                 Words.of(settings.storage().compression()),
                 source,
                 ttl(number(values, "maxTtlMillis")),
-                ttl(number(values, "defaultTtlMillis")), map.map(MapDescription::text).orElse("no"));
+                ttl(number(values, "defaultTtlMillis")),
+                map.map(MapDescription::text).orElse("no"));
     }
 
     private static JsonObject fields(MapDescription map) {
-        return new JsonObject().with("guarantee", map.guarantee()).with("keyType", map.keyType()).with("valueType", map.valueType());
+        return new JsonObject()
+                .with("guarantee", map.guarantee())
+                .with("keyType", map.keyType())
+                .with("valueType", map.valueType());
     }
 
     private static String ttl(long millis) {

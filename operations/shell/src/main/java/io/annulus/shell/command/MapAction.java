@@ -64,11 +64,15 @@ abstract class MapAction extends KeyspaceAction {
         byte[] usual = keys.parse(typed);
         byte[] literal = Bytes.parse("key", typed, hex);
         boolean isRearranged = keys.map().isPresent() && literal.length > 0 && !Arrays.equals(usual, literal);
-        return isRearranged && literal.length <= KeyspaceSettings.MAX_KEY_BYTES && exists(keyspace, literal) ? literal : usual;
+        return isRearranged && literal.length <= KeyspaceSettings.MAX_KEY_BYTES && exists(keyspace, literal)
+                ? literal
+                : usual;
     }
 
     private static boolean exists(Keyspace keyspace, byte[] key) throws CommandException, InterruptedException {
-        return Answers.await(keyspace.get(key, ReadOptions.defaults()), keyspace.settings().timeoutMillis())
+        return Answers.await(
+                        keyspace.get(key, ReadOptions.defaults()),
+                        keyspace.settings().timeoutMillis())
                 instanceof ReadResult.Found;
     }
 }

@@ -12,7 +12,8 @@ final class Names {
     static List<String> any(List<String> typed) throws CommandException {
         for (String name : typed) {
             if (name.startsWith("-")) {
-                throw new CommandException("Expected a name, but got " + name + ". Put options before or after all arguments.");
+                throw new CommandException(
+                        "Expected a name, but got " + name + ". Put options before or after all arguments.");
             }
         }
         return typed;

@@ -24,7 +24,11 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
 
 /** {@code kv:put}. */
 @Service
-@Command(scope = "kv", name = "put", description = "Stores or overwrites the value of a key." + " In a map that kv:keyspaces lists, it refuses a key or value that is not of the map's types.")
+@Command(
+        scope = "kv",
+        name = "put",
+        description = "Stores or overwrites the value of a key."
+                + " In a map that kv:keyspaces lists, it refuses a key or value that is not of the map's types.")
 public final class PutCommand extends WriteAction {
 
     @Option(

@@ -109,7 +109,9 @@ public final class WatchCommand extends MapAction {
             page.gap().ifPresent(why -> out.println(json ? Json.of(Map.of("gap", why)) : "(gap) " + why));
             Map<ByteBuffer, Long> tags = new HashMap<>();
             boolean isWhole = true;
-            for (Item item : page.items().stream().filter(each -> keys().includes(each.key())).toList()) {
+            for (Item item : page.items().stream()
+                    .filter(each -> keys().includes(each.key()))
+                    .toList()) {
                 tags.put(ByteBuffer.wrap(item.key()), item.result().tag());
                 isWhole &= goesOn(out);
                 if (isWhole

@@ -60,7 +60,8 @@ public record KeyForm(Optional<MapEntries> map, Optional<String> named, boolean 
     /** For a key of a named map, the field {@code map}, and {@code mapKey} if its key in that map is text. */
     public static Map<String, Object> namedFields(byte[] stored) {
         return NamedKeys.split(stored)
-                .map(parts -> new JsonObject().with("map", parts.map()).withIfPresent("mapKey", Bytes.text(parts.key())))
+                .map(parts ->
+                        new JsonObject().with("map", parts.map()).withIfPresent("mapKey", Bytes.text(parts.key())))
                 .orElseGet(JsonObject::new);
     }
 

@@ -40,7 +40,8 @@ record StoredType(String name) {
             text(Duration.class, Duration::parse));
 
     /** Any class may be an enum, whose constants are stored by name. */
-    private static final Pattern CONSTANT = Pattern.compile("\\p{javaJavaIdentifierStart}[\\p{javaJavaIdentifierPart}-]*");
+    private static final Pattern CONSTANT =
+            Pattern.compile("\\p{javaJavaIdentifierStart}[\\p{javaJavaIdentifierPart}-]*");
 
     private static Map.Entry<String, Function<String, Object>> text(Class<?> type, Function<String, Object> parser) {
         return Map.entry(type.getName(), parser);
@@ -82,7 +83,8 @@ record StoredType(String name) {
                 : !text.isBlank();
         return isPlausible
                 ? Optional.empty()
-                : Optional.of("is no " + name + "." + (mayBeJson() ? " Use JSON, or the name of an enum constant." : ""));
+                : Optional.of(
+                        "is no " + name + "." + (mayBeJson() ? " Use JSON, or the name of an enum constant." : ""));
     }
 
     private Optional<String> problemOfText(String text) {

@@ -91,8 +91,7 @@ final class LineParser {
                 readField(parser, parser.currentName());
             }
             require(parser.nextToken() == null, "it has more than one JSON value");
-            Line line = new Line(
-                    key(), new StoredValue(required("value"), expiryMillis), isSibling, text.number());
+            Line line = new Line(key(), new StoredValue(required("value"), expiryMillis), isSibling, text.number());
             if (expiryMillis == 0) {
                 refuse(
                         Kind.EXPIRY,

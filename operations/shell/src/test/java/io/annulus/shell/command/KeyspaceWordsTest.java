@@ -13,7 +13,8 @@ class KeyspaceWordsTest {
 
     @Test
     void settingsAndOptionsMayFollowTheName() throws Exception {
-        KeyspaceCreateCommand command = Typed.line(new KeyspaceCreateCommand(), "--copies 5 carts merge= feed=true --mode causal");
+        KeyspaceCreateCommand command =
+                Typed.line(new KeyspaceCreateCommand(), "--copies 5 carts merge= feed=true --mode causal");
 
         assertEquals(Map.of("copies", "5", "merge", "", "feed", "true", "mode", "causal"), command.allSettings());
     }

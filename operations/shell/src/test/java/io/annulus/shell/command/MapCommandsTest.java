@@ -50,8 +50,10 @@ class MapCommandsTest {
         run(new PutCommand(), "tea", "5", "--map", "stock");
         assertArrayEquals(TEA, node.keyspace.lastKey);
         run(new DeleteCommand(), "--map", "other", "tea");
-        assertEquals("other", NamedKeys.split(node.keyspace.lastKey).orElseThrow().map());
-        assertTrue(run(new GetCommand(), "-j", "--map", "stock", "tea").contains("\"map\":\"stock\",\"mapKey\":\"tea\""));
+        assertEquals(
+                "other", NamedKeys.split(node.keyspace.lastKey).orElseThrow().map());
+        assertTrue(
+                run(new GetCommand(), "-j", "--map", "stock", "tea").contains("\"map\":\"stock\",\"mapKey\":\"tea\""));
         assertArrayEquals(TEA, node.keyspace.lastKey);
     }
 
@@ -60,16 +62,20 @@ class MapCommandsTest {
         assertTrue(run(new KeyspacesCommand(), "--no-format").strip().endsWith("\tno"));
         types("java.lang.String -> org.example.Cart (own codec)");
 
-        assertTrue(run(new KeyspacesCommand()).contains("| available: java.lang.String -> org.example.Cart (own codec)"));
-        assertTrue(run(new KeyspacesCommand(), "-j")
-                .contains("\"map\":{\"guarantee\":\"available\",\"keyType\":\"java.lang.String\",\"valueType\":\"org.example.Cart (own codec)\"}"));
+        assertTrue(
+                run(new KeyspacesCommand()).contains("| available: java.lang.String -> org.example.Cart (own codec)"));
+        assertTrue(
+                run(new KeyspacesCommand(), "-j")
+                        .contains(
+                                "\"map\":{\"guarantee\":\"available\",\"keyType\":\"java.lang.String\",\"valueType\":\"org.example.Cart (own codec)\"}"));
     }
 
     @Test
     void aMapIsAddressedByItsNameAndHasNoNamedMaps() throws Exception {
         types("java.lang.String -> java.lang.Long");
         run(new PutCommand(), "--map", "default", "tea", "5");
-        assertThrows(CommandException.class, () -> run(new PutCommand(), "-k", "default", "--map", "stock", "tea", "5"));
+        assertThrows(
+                CommandException.class, () -> run(new PutCommand(), "-k", "default", "--map", "stock", "tea", "5"));
         assertEquals(List.of("put tea=5"), node.keyspace.asked);
     }
 
@@ -156,12 +162,14 @@ class MapCommandsTest {
         types("org.example.Id -> java.lang.Long");
         Path file = Files.writeString(directory.resolve("a.jsonl"), "{\"key\":{\"a\":1},\"value\":1}\n" + line);
 
-        String message = assertThrows(CommandException.class, () -> run(new ImportCommand(), file.toString())).getMessage();
+        String message = assertThrows(CommandException.class, () -> run(new ImportCommand(), file.toString()))
+                .getMessage();
         assertTrue(message.contains(expected) && message.endsWith("Nothing was changed."), message);
     }
 
     private void assertRefused(String expected, String... words) {
-        String message = assertThrows(IllegalArgumentException.class, () -> run(new PutCommand(), words)).getMessage();
+        String message = assertThrows(IllegalArgumentException.class, () -> run(new PutCommand(), words))
+                .getMessage();
         assertTrue(message.contains(expected), message);
     }
 

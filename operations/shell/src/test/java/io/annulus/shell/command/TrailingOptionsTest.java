@@ -39,7 +39,8 @@ class TrailingOptionsTest extends CommandFixture {
 
     @Test
     void textsAndFlagsAreSet() throws Exception {
-        RegionCommand command = Typed.line(new RegionCommand(), "add west --as east --accept-old-data --gateways=a:1,b:2");
+        RegionCommand command =
+                Typed.line(new RegionCommand(), "add west --as east --accept-old-data --gateways=a:1,b:2");
         assertEquals(
                 List.of("west", "east", true, "a:1,b:2"),
                 List.of(command.region, command.ownName, command.acceptsOldData, command.gateways));

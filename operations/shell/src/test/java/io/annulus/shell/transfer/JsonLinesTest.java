@@ -225,21 +225,31 @@ class JsonLinesTest {
     @Test
     void theKeysOfNamedMapsAreReadableAndComeBack() throws IOException {
         List<StoredRecord> records = Stream.of(json("tea"), new byte[0], new byte[] {(byte) 0xFE, 0})
-                .map(key -> new StoredRecord(NamedKeys.stored("stock", key), new byte[0], List.of(new StoredValue(json("1"), 0))))
+                .map(key -> new StoredRecord(
+                        NamedKeys.stored("stock", key), new byte[0], List.of(new StoredValue(json("1"), 0))))
                 .toList();
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         new JsonLines().write(out, records);
 
         assertEquals(
                 "{'keyBase64':'/m1hcC9zdG9ja/50ZWE=','map':'stock','mapKey':'tea','value':'1'}",
-                out.toString(StandardCharsets.UTF_8).lines().findFirst().orElseThrow().replace('"', '\''));
+                out.toString(StandardCharsets.UTF_8)
+                        .lines()
+                        .findFirst()
+                        .orElseThrow()
+                        .replace('"', '\''));
         assertEquals(
                 records.stream().map(JsonLinesTest::exactly).toList(),
                 read(out.toByteArray()).stream().map(JsonLinesTest::exactly).toList());
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"'keyBase64':'/m1hcC9zdG9ja/50ZWE='", "'map':'stock','mapKey':'tea'", "'key':'','map':'stock','mapKey':'tea'"})
+    @ValueSource(
+            strings = {
+                "'keyBase64':'/m1hcC9zdG9ja/50ZWE='",
+                "'map':'stock','mapKey':'tea'",
+                "'key':'','map':'stock','mapKey':'tea'"
+            })
     void eitherFormNamesTheKeyOfANamedMap(String key) throws IOException {
         assertEquals(
                 Arrays.toString(NamedKeys.stored("stock", json("tea"))),
@@ -255,7 +265,8 @@ class JsonLinesTest {
 
     @Test
     void theMapFieldsOfAnotherToolAreIgnored() throws IOException {
-        FileFormat.Source source = new JsonLines().read(new ByteArrayInputStream(json("{'key':'a','map':'Europe','mapKey':'b','value':1}")), null);
+        FileFormat.Source source = new JsonLines()
+                .read(new ByteArrayInputStream(json("{'key':'a','map':'Europe','mapKey':'b','value':1}")), null);
         assertEquals("a", Codecs.STRING.decode(source.next().orElseThrow().key()));
         assertEquals(List.of("Ignored unknown fields: 'map', 'mapKey'."), source.notes());
     }
