@@ -5,6 +5,7 @@ import io.annulus.api.map.Codec;
 import io.annulus.api.map.MapOptions;
 import io.annulus.api.map.Siblings;
 import io.annulus.internal.task.ClassLoaders;
+import io.annulus.spi.map.MapDescription;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.Optional;
@@ -16,12 +17,14 @@ record MapTypes<K, V>(
 
     /** What the ring records. Another codec gives other bytes, so its presence is part of a type. */
     String label() {
-        return label(options.keyType(), keyClass, options.keyCodec()) + " -> "
-                + label(options.valueType(), valueClass, options.valueCodec());
+        return MapDescription.types(
+                label(options.keyType(), keyClass, options.keyCodec()),
+                label(options.valueType(), valueClass, options.valueCodec()));
     }
 
     private static String label(Optional<String> given, Class<?> type, Optional<?> codec) {
-        return given.orElseGet(type::getTypeName) + (codec.isPresent() ? " (own codec)" : "");
+        String encoding = type.isEnum() ? MapDescription.ENUM : "";
+        return given.orElseGet(type::getTypeName) + (codec.isPresent() ? MapDescription.OWN_CODEC : encoding);
     }
 
     byte[] encodeKey(K key) {

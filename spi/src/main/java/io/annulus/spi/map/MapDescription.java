@@ -10,13 +10,19 @@ import java.util.Optional;
  * What the ring records of a keyspace that is a shared map.
  *
  * @param guarantee {@code consistent} or {@code available}
- * @param keyType the name of a class, followed by {@link #OWN_CODEC} if the program converts it itself
+ * @param keyType the name of a class, followed by {@link #OWN_CODEC} if the program converts it itself, or else by {@link #ENUM} if it is one
  * @param valueType the same for the values
  */
 public record MapDescription(String guarantee, String keyType, String valueType) {
     public static final String OWN_CODEC = " (own codec)";
+    public static final String ENUM = " (enum)";
 
     private static final String ARROW = " -> ";
+
+    /** The agreed value of a map with these types. */
+    public static String types(String keyType, String valueType) {
+        return keyType + ARROW + valueType;
+    }
 
     /** Empty if the keyspace is no map. */
     public static Optional<MapDescription> of(RingState ring, KeyspaceSettings keyspace) {
@@ -29,6 +35,6 @@ public record MapDescription(String guarantee, String keyType, String valueType)
 
     /** Such as {@code consistent: java.lang.String -> java.lang.Long}. */
     public String text() {
-        return guarantee + ": " + keyType + ARROW + valueType;
+        return guarantee + ": " + types(keyType, valueType);
     }
 }

@@ -39,9 +39,7 @@ record StoredType(String name) {
             text(LocalDate.class, LocalDate::parse),
             text(Duration.class, Duration::parse));
 
-    /** Any class may be an enum, whose constants are stored by name. */
-    private static final Pattern CONSTANT =
-            Pattern.compile("\\p{javaJavaIdentifierStart}[\\p{javaJavaIdentifierPart}-]*");
+    private static final Pattern CONSTANT = Pattern.compile("\\p{javaJavaIdentifierStart}\\p{javaJavaIdentifierPart}*");
 
     private static Map.Entry<String, Function<String, Object>> text(Class<?> type, Function<String, Object> parser) {
         return Map.entry(type.getName(), parser);
@@ -57,7 +55,11 @@ record StoredType(String name) {
     }
 
     boolean mayBeJson() {
-        return !isOpaque() && !TEXTS.containsKey(name) && !name.startsWith("java.time.");
+        return !isOpaque() && !TEXTS.containsKey(name) && !name.startsWith("java.time.") && !isEnum();
+    }
+
+    private boolean isEnum() {
+        return name.endsWith(MapDescription.ENUM);
     }
 
     private boolean isOpaque() {
@@ -77,14 +79,9 @@ record StoredType(String name) {
             return problemOfText(text);
         }
         boolean isPlausible = mayBeJson()
-                ? SortedJson.of(text)
-                        .map(json -> !json.equals("null"))
-                        .orElseGet(() -> CONSTANT.matcher(text).matches())
-                : !text.isBlank();
-        return isPlausible
-                ? Optional.empty()
-                : Optional.of(
-                        "is no " + name + "." + (mayBeJson() ? " Use JSON, or the name of an enum constant." : ""));
+                ? SortedJson.of(text).filter(json -> !json.equals("null")).isPresent()
+                : !text.isBlank() && (!isEnum() || CONSTANT.matcher(text).matches());
+        return isPlausible ? Optional.empty() : Optional.of("is no " + name + "." + (mayBeJson() ? " Use JSON." : ""));
     }
 
     private Optional<String> problemOfText(String text) {

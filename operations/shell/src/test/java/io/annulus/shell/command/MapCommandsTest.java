@@ -104,7 +104,8 @@ class MapCommandsTest {
             org.example.Cart             | { "items": [1] }     | {items: [1]}
             org.example.Cart             | []                   | [] []
             org.example.Cart             | {}                   | null
-            org.example.Colour           | DARK_RED             | dark red
+            org.example.Cart             | {}                   | hello
+            org.example.Colour (enum)    | DARK_RED             | dark red
             """)
     void aPutIsRefusedUnlessProgramsCanReadIt(String type, String good, String bad) throws Exception {
         types("java.lang.String -> " + type);
