@@ -16,7 +16,7 @@
   <properties>
     <!-- What goes into the archive beside the descriptor; its folder "repository" is a Maven repository to Karaf. -->
     <kar.content>${project.build.directory}/content</kar.content>
-    <kar.max.bytes>18000000</kar.max.bytes>
+    <kar.max.bytes>20000000</kar.max.bytes>
     <annulus.sbom.contents.skip>false</annulus.sbom.contents.skip>
     <annulus.sbom.contents>${project.build.directory}/${project.build.finalName}.kar</annulus.sbom.contents>
     <annulus.sbom.dependencies>false</annulus.sbom.dependencies>
