@@ -26,7 +26,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -45,9 +44,6 @@ final class OpenKeyspaces implements LocalKeyspaces {
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
     private final Deque<OpenKeyspace> outdated = new ArrayDeque<>();
     private boolean isUpdating;
-
-    /** Written on the event loop, read by any thread. */
-    private volatile Set<String> created = Set.of();
 
     /** Written on the event loop, read by health checks. */
     private volatile List<Problem> problems = List.of();
@@ -180,9 +176,6 @@ final class OpenKeyspaces implements LocalKeyspaces {
 
     private void publish() {
         open.values().removeIf(OpenKeyspace::isClosed);
-        Set<String> everywhere = new TreeSet<>(open.keySet());
-        everywhere.removeIf(name -> !open.get(name).isAgreed() || open.get(name).lacksDefaults());
-        created = Set.copyOf(everywhere);
         List<Problem> found = open.values().stream()
                 .flatMap(keyspace -> keyspace.problems().stream())
                 .toList();
@@ -193,11 +186,6 @@ final class OpenKeyspaces implements LocalKeyspaces {
         waits = open.values().stream()
                 .flatMap(keyspace -> keyspace.readinessWait().stream())
                 .toList();
-    }
-
-    /** The keyspaces that the ring defines, except those whose other settings this node lacks. Any thread. */
-    Set<String> created() {
-        return created;
     }
 
     /** Calls a listener on the event loop when a keyspace may have changed. Any thread. */

@@ -28,7 +28,6 @@ import io.annulus.support.config.Values;
 import io.annulus.support.config.keys.ClientKeys;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -140,11 +139,6 @@ public final class Replication {
         return keyspaces.isFollowingFiles();
     }
 
-    /** The keyspaces that every node serves, with or without a file. Any thread. */
-    public Set<String> createdKeyspaces() {
-        return keyspaces.created();
-    }
-
     /** The handles of the keyspaces that are open and not dropped, by name. They may still wait for their definitions. Any thread. */
     public Map<String, Keyspace> liveKeyspaces() {
         AgreedValues agreed = node.ring().agreed();
@@ -249,7 +243,7 @@ public final class Replication {
                         client.get(ClientKeys.PER_SECOND)));
     }
 
-    /** Withdraws this node's configuration of a keyspace. The node stops serving it unless it was created for every node; its data stays. */
+    /** Withdraws this node's configuration of a keyspace. The node goes on serving it if the ring defines it; its data stays. */
     public CompletionStage<String> closeKeyspace(String name) {
         StoreStage<String> stage = new StoreStage<>(environment.runtime().callbacksOf(Callbacks.NODE));
         node.loop().execute(() -> {
