@@ -23,4 +23,11 @@ public interface Peers {
      * @throws IllegalStateException if no peer has the lease within two minutes
      */
     Peer running(String keyspace, String singleton);
+
+    /**
+     * Runs a console command in the test's own Karaf, as {@link Peer#run} does on a peer.
+     *
+     * @throws IllegalStateException if the command fails, with its error message
+     */
+    String runHere(String command);
 }

@@ -79,6 +79,7 @@ public class ThreeNodesIT {
         peer.run("kv:put -k places hill Sintra");
 
         assertEquals("Sintra", peer.run("kv:get -k places hill").strip());
+        assertEquals("Sintra", peers.runHere("kv:get -k places hill").strip());
         String error = assertThrows(IllegalStateException.class, () -> peer.run("kv:get -k nowhere hill"))
                 .getMessage();
         assertTrue(error, error.contains("peer1") && error.contains("nowhere"));

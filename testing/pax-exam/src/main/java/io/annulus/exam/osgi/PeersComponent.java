@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import org.apache.karaf.shell.api.console.SessionFactory;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.ServiceRegistration;
 import org.osgi.service.component.annotations.Activate;
@@ -76,6 +77,11 @@ public final class PeersComponent implements Peers {
     @Override
     public Peer running(String keyspace, String singleton) {
         return new SingletonSearch(node, keyspace, singleton).among(peers);
+    }
+
+    @Override
+    public String runHere(String command) {
+        return new Console(node.await(SessionFactory.class, "(objectClass=*)")).run(command);
     }
 
     @Deactivate
