@@ -46,6 +46,7 @@ class ProofScriptTest {
                 printf ' 1 causal  9\\n 2 relink  %d  4\\n%d passed, 0 failed\\n' $(($1 == 3501)) "$2"
                 [ "$1" = 3501 ]
                 """);
+        script("itests/order-service", "echo 'Tests run: 3, Skipped: 0, in OrdersIT'");
         script("benchmarks/cluster", "echo 'The report, raw results'");
         shell(0, "git init -q");
         first = commit("itests/soak", SOAK_PASSES);
