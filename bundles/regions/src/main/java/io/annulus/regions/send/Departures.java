@@ -23,15 +23,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The former members that have not yet said that they hold no write which the links lack. One that left is awaited even while it is down. One that
  * was removed while it was down is awaited only while it is up, because its removal accepted the loss. So is one that went before the ring had
- * a sending link, unless it is still among the {@link Leavers} then. Owned by the event loop.
+ * a sending link, unless it is still among the {@link Leavers} then. A member that runs after it was declared dead acknowledges writes until its removal
+ * ends. Nobody has accepted their loss, so it counts as one that left. Owned by the event loop.
  *
  * <p>Value {@code departed} of the system store, in UTF-8: a line for each node with the epoch at which it was gone, whether it was up then, and its
- * name, separated by spaces.
+ * name, separated by spaces. The epoch is 0 for a member that has run after it was declared dead, and is not gone yet.
  */
 public final class Departures {
     private static final SystemKey<String> KEY = SystemKey.ofText("departed");
@@ -44,11 +48,20 @@ public final class Departures {
 
     private record Departure(long epoch, boolean wasUp) {}
 
+    private static final Departure RETURNED = new Departure(0, true);
+
     private final LocalRing local;
     private final SystemValue<String> stored;
     private final MembershipRecord record;
     private final Members members;
     private final Map<NodeId, Departure> open = new LinkedHashMap<>();
+
+    /** The members that are declared dead, each with the first epoch at which this node saw that. */
+    private final Map<NodeId, Long> deadSince = new TreeMap<>();
+
+    /** Those of them that have used such a ring. */
+    private final Set<NodeId> returned = new TreeSet<>();
+
     private final Set<NodeId> asking = new HashSet<>();
     private Optional<Ring> known = Optional.empty();
     private long departedNanos;
@@ -67,6 +80,8 @@ public final class Departures {
                 .forEach(fields -> open.put(
                         new NodeId(fields[2]),
                         new Departure(Long.parseLong(fields[0]), Boolean.parseBoolean(fields[1]))));
+        open.keySet().stream().filter(node -> open.get(node).equals(RETURNED)).forEach(returned::add);
+        open.keySet().removeAll(returned);
     }
 
     /** Call it for every ring. */
@@ -77,8 +92,32 @@ public final class Departures {
         Set<NodeId> now = ring.members().stream().map(RingMember::node).collect(Collectors.toSet());
         open.keySet().removeAll(now);
         known.ifPresent(before -> compare(before, ring, now));
+        followDead(ring, now);
         known = Optional.of(ring);
         store();
+    }
+
+    /** It needs no earlier ring, because this node may have restarted just before a removal ended. */
+    private void followDead(Ring ring, Set<NodeId> now) {
+        noteReturns();
+        returned.stream()
+                .filter(node -> !now.contains(node))
+                .forEach(node -> add(node, new Departure(ring.epoch(), sends(ring))));
+        Set<NodeId> dead = ring.members().stream()
+                .filter(member -> ring.isDead(member) && !local.isSelf(member))
+                .map(RingMember::node)
+                .collect(Collectors.toSet());
+        returned.retainAll(dead);
+        deadSince.keySet().retainAll(dead);
+        dead.forEach(node -> deadSince.putIfAbsent(node, ring.epoch()));
+    }
+
+    /** The gossiped epoch is the evidence, because a member may be marked down here only after it was declared dead. */
+    private void noteReturns() {
+        deadSince.forEach((node, epoch) -> local.membership()
+                .member(node)
+                .filter(view -> view.member().ringEpoch() >= epoch)
+                .ifPresent(view -> returned.add(node)));
     }
 
     private void compare(Ring before, Ring ring, Set<NodeId> now) {
@@ -108,6 +147,7 @@ public final class Departures {
     }
 
     public void tick() {
+        noteReturns();
         store();
         if (local.millisSince(departedNanos) > EAGER_MILLIS && local.millisSince(askedNanos) < EAGER_MILLIS) {
             return;
@@ -178,7 +218,7 @@ public final class Departures {
 
     /** After a failure, which the storage engine reports, the next tick tries again. */
     private void store() {
-        stored.set(open.entrySet().stream()
+        stored.set(Stream.concat(open.entrySet().stream(), returned.stream().map(node -> Map.entry(node, RETURNED)))
                 .map(entry -> entry.getValue().epoch() + " " + entry.getValue().wasUp() + " "
                         + entry.getKey().name())
                 .collect(Collectors.joining("\n")));

@@ -16,6 +16,7 @@ import io.annulus.api.WriteOptions;
 import io.annulus.api.WriteResult;
 import io.annulus.api.region.RegionLink;
 import io.annulus.api.ring.RingChange;
+import io.annulus.api.ring.RingJob;
 import io.annulus.rig.sim.SimulatedRegion;
 import io.annulus.rig.sim.SimulatedRegions;
 import io.annulus.simulator.SimulatedNode;
@@ -167,6 +168,49 @@ class RegionCatchUpTest {
 
         assertEquals(Guarantee.EVENTUAL, stray.receipt().guarantee());
         assertEquals(Set.of("tea"), east.get(key));
+        assertEquals(Set.of("tea"), west.get(key));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, false", "false, false", "false, true"})
+    void aNodeThatRanDuringItsRemovalIsAwaited(boolean losesDisk, boolean othersRestart) {
+        SimulatedRegion east = rings.region("east", carts(4));
+        SimulatedRegion west = rings.region("west", carts(1));
+        rings.link(east, west);
+        String key = keyWhere(east, owners -> owners.contains(4));
+        east.node(4).crash();
+        rings.seconds(10);
+        RingJob removal = east.commit(new RingChange.Remove(east.id(4)));
+        rings.await(east.topology(1).pause(removal.id(), true));
+        if (losesDisk) {
+            east.node(4).wipe();
+        }
+        east.node(4).restart();
+        rings.seconds(10);
+        rings.cut(east, west);
+        east.isolate(4);
+        rings.seconds(10);
+        east.put(4, key, "tea", WriteOptions.acks(1));
+        east.node(4).crash();
+        rings.world.network().heal();
+        rings.links.heal();
+        if (othersRestart) {
+            IntStream.rangeClosed(1, 3).forEach(i -> east.node(i).crash());
+            IntStream.rangeClosed(1, 3).forEach(i -> east.node(i).restart());
+            rings.seconds(10);
+        }
+        rings.await(east.topology(1).pause(removal.id(), false));
+        rings.until(() -> east.ring(1).members().size() == 3);
+        rings.seconds(30);
+
+        assertTrue(east.status(west).lagMillis() > 0);
+        assertHas(east.status(west).problem(), "has left the ring and is down");
+        assertHas(west.failToCatchUp(east), "did not catch up");
+
+        east.node(4).restart();
+        rings.seconds(10);
+        east.annulus(4).releaseHeldHints(true);
+        west.catchUp(east);
         assertEquals(Set.of("tea"), west.get(key));
     }
 
