@@ -149,9 +149,9 @@ public final class GeneralRun {
 
     private boolean reach(String what, Supplier<List<String>> obstacles) {
         List<String> left = obstacles.get();
-        long end = stage.world.nanos() + LIMIT.toNanos();
+        long startNanos = stage.world.nanos();
         for (long pause = 250;
-                !left.isEmpty() && stage.world.nanos() < end;
+                !left.isEmpty() && hasTime(stage, startNanos);
                 pause = Math.min(4_000, pause + pause / 4)) {
             stage.pause(pause, pause);
             left = obstacles.get();
@@ -161,5 +161,12 @@ public final class GeneralRun {
             stage.violation("liveness", "waited in vain for " + what + ": " + left);
         }
         return left.isEmpty();
+    }
+
+    /** A link that needs an upgrade cannot recover before it, and the operator may learn of that late in the wait. */
+    static boolean hasTime(Stage stage, long startNanos) {
+        long sinceNanos =
+                stage.regions.stream().mapToLong(region -> region.upgradeNanos).reduce(startNanos, Math::max);
+        return stage.world.nanos() - sinceNanos < LIMIT.toNanos();
     }
 }

@@ -161,6 +161,7 @@ final class NodeWork {
     boolean upgrade(Region region) {
         if (!region.settings.isUpgraded) {
             region.settings.isUpgraded = true;
+            region.upgradeNanos = stage.world.nanos();
             unedited.addAll(region.nodes);
         }
         if (region.isAt(FeatureLevel.highest())) {

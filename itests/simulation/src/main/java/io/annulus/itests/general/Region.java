@@ -53,6 +53,9 @@ final class Region {
     /** The lowest N that was ever asked for. */
     int lowestCopies;
 
+    /** When the operator began to install the newest release, which happens at most once; 0 before that. */
+    long upgradeNanos;
+
     /** Whether this region may write the linearizable keyspace. */
     boolean isHome = true;
 
