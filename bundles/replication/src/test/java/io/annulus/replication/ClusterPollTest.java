@@ -57,7 +57,7 @@ class ClusterPollTest {
 
         assertEquals(List.of(Set.of(node.id(2))), ended);
         assertEquals(List.of(0), peers.times(1, EchoRequest.class));
-        assertEquals(List.of(0, 50, 100), peers.times(2, EchoRequest.class));
+        assertEquals(List.of(0, 4, 12, 28, 60, 110), peers.times(2, EchoRequest.class));
     }
 
     @Test
