@@ -15,7 +15,8 @@ import org.osgi.annotation.versioning.ProviderType;
  * read back with the same fields is refused with an {@link IllegalArgumentException}.
  *
  * <p>A call retries through failovers and overload, for three times the keyspace's {@code timeoutMillis}, which is 15 s by default. It then throws
- * an {@link io.annulus.api.AnnulusException}, whose effect says whether it may have been applied. A function may be called more than once and on
+ * an {@link io.annulus.api.AnnulusException}, whose effect says whether it may have been applied. An available map's update throws it sooner
+ * if the owner that took the call dies. A function may be called more than once and on
  * another thread, but only its last result is stored, so keep it free of side effects.
  *
  * <p><b>These calls visit every entry:</b> {@link #size}, {@link #containsValue}, {@link #clear}, {@link #forEach}, {@link #replaceAll}, {@code equals},
