@@ -43,7 +43,10 @@ import org.junit.jupiter.api.io.TempDir;
 class TransferFailureTest {
     private static final List<KeyspaceSettings> KEYSPACES =
             List.of(KeyspaceSettings.of("orders", KeyspaceMode.CAUSAL, 3));
-    private static final int KEYS = 700;
+
+    /** More than a page holds. */
+    private static final int KEYS = 1_100;
+
     private static final Progress INTERRUPTS = (keys, share) -> {
         throw new CancellationException();
     };
