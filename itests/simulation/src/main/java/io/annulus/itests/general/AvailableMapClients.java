@@ -5,6 +5,7 @@ import io.annulus.api.feed.Subscription;
 import io.annulus.api.map.Maps;
 import io.annulus.api.map.SharedMap;
 import io.annulus.internal.task.Blocking;
+import io.annulus.spi.ring.FeatureLevel;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,6 +14,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Clients of an available map, on any node. One key of a pair is overwritten by one call at a time, and must end with the last value. All
@@ -33,6 +35,9 @@ final class AvailableMapClients implements Workload {
 
         /** The last acknowledged value, and those of unknown outcome. */
         final Set<String> lastValues = new TreeSet<>();
+
+        /** The values before an overwrite below feature level 5, which replaces only those that it can read. */
+        final Set<String> unseen = new TreeSet<>();
 
         final Set<String> owed = new TreeSet<>();
         String lastAcknowledged = ABSENT;
@@ -92,6 +97,10 @@ final class AvailableMapClients implements Workload {
     private void overwrite(SharedMap<String, String> map, Pair pair) {
         String value = stage.oneIn(4) ? ABSENT : newValue();
         boolean isNew = pair.lastValues.add(value);
+        boolean outranks = pair.region.isAt(FeatureLevel.FIFTH);
+        if (!outranks) {
+            pair.unseen.add(pair.lastAcknowledged);
+        }
         pair.isOverwriting = true;
         try {
             write(value, () -> {
@@ -110,6 +119,9 @@ final class AvailableMapClients implements Workload {
             });
             pair.lastValues.removeIf(same -> isNew && same.equals(value));
             pair.lastAcknowledged = value;
+            if (outranks) {
+                pair.unseen.clear();
+            }
         } finally {
             pair.isOverwriting = false;
         }
@@ -180,11 +192,20 @@ final class AvailableMapClients implements Workload {
         Set<String> sum = Union.parts(map.getOrDefault(pair.added, ABSENT)).collect(Collectors.toSet());
         judgeOrigin(last);
         sum.forEach(this::judgeOrigin);
-        boolean isRight =
-                (last.equals(pair.lastAcknowledged) || pair.lastValues.contains(last)) && sum.containsAll(pair.owed);
+        boolean isRight = Stream.of(last, without(last, pair.unseen))
+                        .anyMatch(value -> value.equals(pair.lastAcknowledged) || pair.lastValues.contains(value))
+                && sum.containsAll(pair.owed);
         pair.fault = Optional.of(pair.overwritten + " = " + last + " after " + pair.lastAcknowledged + ", and "
                         + pair.added + " = " + sum + " after " + pair.owed)
                 .filter(any -> !isRight);
+    }
+
+    /** An unseen value may survive a removal, or be merged with a later put, but it never displaces that put. */
+    static String without(String shown, Set<String> unseen) {
+        return Union.parts(shown)
+                .filter(part -> !unseen.contains(part))
+                .reduce(Union::of)
+                .orElse(ABSENT);
     }
 
     private Optional<Excuse> excuseOf(Pair pair) {
