@@ -1,5 +1,8 @@
 package io.annulus.replication.schema;
 
+import io.annulus.api.AnnulusException.Effect;
+import io.annulus.api.GuaranteeNotMetException;
+import io.annulus.api.Receipt;
 import io.annulus.api.ring.Ring;
 import io.annulus.replication.node.context.NodeContext;
 import io.annulus.spi.metadata.Definitions;
@@ -39,7 +42,15 @@ public record MapDefinitions(NodeContext node, KeyspaceCommands commands) {
         });
     }
 
+    /** Without ranks, a put that one node took alone would outlast a later removal. */
     private void vote(String name, Completion<Void> completion, Function<Ring, Amendment> change) {
+        if (node.ring().current().isPresent() && !node.ring().hasRanks()) {
+            completion.onFailure(new GuaranteeNotMetException(
+                    "Map '" + name + "' needs feature level 5. Upgrade all nodes, and run kv:upgrade --commit.",
+                    Effect.NOT_APPLIED,
+                    Receipt.none(0)));
+            return;
+        }
         DefinitionChanges changes = new DefinitionChanges(node);
         changes.vote(
                 change,

@@ -43,6 +43,10 @@ final class AvailableMapClients implements Workload {
         String lastAcknowledged = ABSENT;
         Optional<String> fault = Optional.of("no final read succeeds");
         boolean isOverwriting;
+
+        /** A ring below feature level 5 refuses the map, so nothing is written. */
+        boolean wasOpened;
+
         int calls;
 
         Pair(Region region) {
@@ -87,7 +91,11 @@ final class AvailableMapClients implements Workload {
 
     private void begin(Pair pair, Consumer<SharedMap<String, String>> caller) {
         stage.oneOf(pair.region.serving())
-                .ifPresent(node -> callers.beginWithMaps(node, maps -> caller.accept(open(maps))));
+                .ifPresent(node -> callers.beginWithMaps(node, maps -> {
+                    SharedMap<String, String> map = open(maps);
+                    pair.wasOpened = true;
+                    caller.accept(map);
+                }));
     }
 
     private static SharedMap<String, String> open(Maps maps) {
@@ -178,6 +186,7 @@ final class AvailableMapClients implements Workload {
     @Override
     public List<String> missing() {
         List<Pair> open = pairs.stream()
+                .filter(pair -> pair.wasOpened || pair.region.isAt(FeatureLevel.FIFTH))
                 .filter(pair -> pair.fault.isPresent() && excuseOf(pair).isEmpty())
                 .toList();
         for (Region region : stage.regions) {

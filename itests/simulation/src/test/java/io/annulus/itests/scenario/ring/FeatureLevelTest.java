@@ -9,6 +9,7 @@ import io.annulus.api.WriteOptions;
 import io.annulus.api.admin.UpgradeStatus;
 import io.annulus.api.cluster.NodeId;
 import io.annulus.rig.sim.SimulatedRing;
+import io.annulus.spi.map.MapHost;
 import io.annulus.spi.ring.FeatureLevel;
 import io.annulus.spi.ring.NodeVersion;
 import java.util.HashSet;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -97,6 +99,23 @@ class FeatureLevelTest {
         assertEquals(4, nodes.ring(4).members().size());
         assertEquals(HIGHEST, nodes.ring(4).featureLevel());
         assertEquals("value", nodes.get(4, "key"));
+    }
+
+    /** Below it, a put that one node took alone would outlast a later removal. */
+    @Test
+    void aMapNeedsLevelFive() {
+        found(3, 3);
+        upgrade(3);
+        MapHost host = ((MapHost.Source) nodes.annulus(1)).mapHost();
+        Supplier<CompletionStage<Void>> create = () -> host.create("carts", Map.of("mode", "causal"), "types");
+
+        assertTrue(nodes.refusal(create.get()).contains("kv:upgrade --commit"));
+        assertTrue(nodes.refusal(host.adopt(nodes.keyspaceName(), "types")).contains("kv:upgrade --commit"));
+        assertTrue(host.find("carts").isEmpty());
+
+        nodes.await(nodes.topology(1).commitUpgrade());
+        nodes.await(create.get());
+        assertTrue(host.find("carts").isPresent());
     }
 
     @Test
