@@ -14,7 +14,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Clients of an available map, on any node. One key of a pair is overwritten by one call at a time, and must end with the last value. All
@@ -35,9 +34,6 @@ final class AvailableMapClients implements Workload {
 
         /** The last acknowledged value, and those of unknown outcome. */
         final Set<String> lastValues = new TreeSet<>();
-
-        /** The values before an overwrite below feature level 5, which replaces only those that it can read. */
-        final Set<String> unseen = new TreeSet<>();
 
         final Set<String> owed = new TreeSet<>();
         String lastAcknowledged = ABSENT;
@@ -105,10 +101,6 @@ final class AvailableMapClients implements Workload {
     private void overwrite(SharedMap<String, String> map, Pair pair) {
         String value = stage.oneIn(4) ? ABSENT : newValue();
         boolean isNew = pair.lastValues.add(value);
-        boolean outranks = pair.region.isAt(FeatureLevel.FIFTH);
-        if (!outranks) {
-            pair.unseen.add(pair.lastAcknowledged);
-        }
         pair.isOverwriting = true;
         try {
             write(value, () -> {
@@ -127,9 +119,6 @@ final class AvailableMapClients implements Workload {
             });
             pair.lastValues.removeIf(same -> isNew && same.equals(value));
             pair.lastAcknowledged = value;
-            if (outranks) {
-                pair.unseen.clear();
-            }
         } finally {
             pair.isOverwriting = false;
         }
@@ -201,20 +190,11 @@ final class AvailableMapClients implements Workload {
         Set<String> sum = Union.parts(map.getOrDefault(pair.added, ABSENT)).collect(Collectors.toSet());
         judgeOrigin(last);
         sum.forEach(this::judgeOrigin);
-        boolean isRight = Stream.of(last, without(last, pair.unseen))
-                        .anyMatch(value -> value.equals(pair.lastAcknowledged) || pair.lastValues.contains(value))
-                && sum.containsAll(pair.owed);
+        boolean isRight =
+                (last.equals(pair.lastAcknowledged) || pair.lastValues.contains(last)) && sum.containsAll(pair.owed);
         pair.fault = Optional.of(pair.overwritten + " = " + last + " after " + pair.lastAcknowledged + ", and "
                         + pair.added + " = " + sum + " after " + pair.owed)
                 .filter(any -> !isRight);
-    }
-
-    /** An unseen value may survive a removal, or be merged with a later put, but it never displaces that put. */
-    static String without(String shown, Set<String> unseen) {
-        return Union.parts(shown)
-                .filter(part -> !unseen.contains(part))
-                .reduce(Union::of)
-                .orElse(ABSENT);
     }
 
     private Optional<Excuse> excuseOf(Pair pair) {
