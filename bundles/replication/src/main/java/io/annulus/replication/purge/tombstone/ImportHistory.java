@@ -119,9 +119,10 @@ public record ImportHistory(NodeContext node, PurgedTimes purged, StalenessTrack
         boolean precedesPurge =
                 exportMillis < Math.min(purged.announcedMillis(keyspace), PurgeScan.oldMillis(node, retention));
         long completeMillis = Math.min(exportMillis, receivedMillis);
-        if (!precedesPurge
-                && receivedMillis >= purged.announcedMillis(keyspace)
-                && completeMillis >= Separations.emptiedMillis(node.ring().agreed(), keyspace.name())) {
+        long emptiedMillis = Separations.emptiedMillis(node.ring().agreed(), keyspace.name());
+        // An export of the same millisecond may have come first.
+        boolean followsEmptying = exportMillis > emptiedMillis && receivedMillis >= emptiedMillis;
+        if (!precedesPurge && followsEmptying && receivedMillis >= purged.announcedMillis(keyspace)) {
             done.onResult(false);
             return;
         }

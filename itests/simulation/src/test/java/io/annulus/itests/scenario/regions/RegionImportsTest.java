@@ -9,6 +9,9 @@ import io.annulus.api.region.RegionLink.Direction;
 import io.annulus.internal.transfer.ImportTarget;
 import io.annulus.internal.transfer.ReceivedDeletes;
 import io.annulus.rig.sim.SimulatedRegion;
+import io.annulus.spi.metadata.Generation;
+import io.annulus.spi.metadata.RestoredData;
+import io.annulus.spi.ring.AgreedValues;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
@@ -81,6 +84,22 @@ class RegionImportsTest extends RegionExports {
         merge(west);
 
         assertEquals(epoch, west.ring(1).epoch());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"-1, true", "0, true", "1, false"})
+    void anExportIsRestoredDataUnlessItBeganAfterTheTruncation(long laterMillis, boolean isRestored) {
+        west.await(west.annulus(1).truncate(KEYSPACE));
+        rings.seconds(1);
+        long truncatedMillis =
+                Generation.of(AgreedValues.of(west.ring(1)), KEYSPACE).millis();
+
+        west.await(((ImportTarget) west.keyspace(1).records())
+                .announceImport(truncatedMillis + laterMillis, ReceivedDeletes.ALL));
+
+        assertEquals(
+                isRestored,
+                RestoredData.of(AgreedValues.of(west.ring(1)), KEYSPACE).isPresent());
     }
 
     @Test
