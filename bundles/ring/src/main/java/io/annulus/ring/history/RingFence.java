@@ -73,6 +73,22 @@ public final class RingFence {
         accepted = vote;
     }
 
+    /**
+     * The successor that this node has voted for, if a node that is down has announced it. It is then chosen, and perhaps nobody else has it.
+     * A restore is left to the checks of {@link #receive}.
+     */
+    public Optional<RingValue> chosenUnseen(RingValue own) {
+        List<Long> announced = peers.membership().members().stream()
+                .filter(view ->
+                        view.status() == MemberStatus.DOWN && view.member().ringEpoch() == own.epoch() + 1)
+                .map(view -> view.member().ringHash())
+                .toList();
+        if (announced.isEmpty() || directory.isRestorePending() || refusal(own).isPresent()) {
+            return Optional.empty();
+        }
+        return accepted.get().filter(next -> !differInRestore(next, own) && announced.contains(RingCodec.hash(next)));
+    }
+
     /** Takes a ring of this cluster, which may change the {@link #refusal}. */
     public Action receive(Sender from, SentRing sent, RingValue own) {
         RingValue received = sent.value();

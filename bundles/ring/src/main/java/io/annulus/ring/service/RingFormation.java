@@ -211,6 +211,7 @@ public final class RingFormation {
         timer = peers.loop().schedule(intervalNanos, this::tick);
         // What could not be stored, as on a full disk, holds all the same.
         latest().ifPresent(this::adopt);
+        latest().flatMap(fence::chosenUnseen).ifPresent(this::adopt);
         evaluate();
         levels.dropOld();
         endpointsToAsk().forEach(this::askFor);
