@@ -166,14 +166,21 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
+          <!-- The tests mostly wait, and most other modules wait for this one. -->
+          <forkCount>2</forkCount>
           <excludes>
+            <exclude>**/BlockedApplicationTest.java</exclude>
+            <exclude>**/BlockedCallbacksTest.java</exclude>
+            <exclude>**/InMemoryTest.java</exclude>
+            <exclude>**/MapContractTest.java</exclude>
+            <exclude>**/SmallHeapTest.java</exclude>
             <exclude>**/StoredDataTest.java</exclude>
             <exclude>**/TerminalCommandsTest.java</exclude>
           </excludes>
         </configuration>
       </plugin>
       <plugin>
-        <!-- Failsafe puts the packaged jar first on the class path, so samples and commands are tested with the artifact that users get. -->
+        <!-- Failsafe puts the packaged jar first on the class path, so these test the artifact that users get. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <executions>
@@ -188,7 +195,15 @@
               <argLine>${annulus.test.tuning} ${annulus.test.args}</argLine>
               <forkNode implementation="org.apache.maven.plugin.surefire.extensions.SurefireForkNodeFactory" />
               <useModulePath>false</useModulePath>
+              <!-- The stored data takes longest, so it comes first, and the others run beside it. -->
+              <forkCount>2</forkCount>
+              <runOrder>reversealphabetical</runOrder>
               <includes>
+                <include>**/BlockedApplicationTest.java</include>
+                <include>**/BlockedCallbacksTest.java</include>
+                <include>**/InMemoryTest.java</include>
+                <include>**/MapContractTest.java</include>
+                <include>**/SmallHeapTest.java</include>
                 <include>**/StoredDataTest.java</include>
                 <include>**/TerminalCommandsTest.java</include>
               </includes>
