@@ -38,6 +38,7 @@ public final class Import {
          * Keep later writes and deletes. It needs an exact export that is younger than the tombstone retention, and a keyspace that is not linearizable.
          * An export that may lack earlier deletes, of another region or of a member that was down or removed, is refused once the keyspace may have purged one.
          * A keyspace that has or had other regions assumes that of a file that does not say, such as one of an earlier release.
+         * A detached region that only received the keyspace assumes it of every file but its own.
          */
         MERGE,
         /** The same with an export of any age, although keys that were deleted and purged since then come back. */
@@ -354,6 +355,10 @@ public final class Import {
     }
 
     private String causeOf(Hazard hazard) {
+        if (hazard == Hazard.UNSENT_DELETES) {
+            return "The file is not this region's, and this region never sent its deletes to the one from which it received the keyspace."
+                    + " It may have purged some since the link ended,";
+        }
         if (hazard == Hazard.LATE_DELETES) {
             return "A removed member of this cluster or of a linked region has returned. Only an export that begins 22 minutes after its handover"
                     + " (see kv:repair --status on it) is sure to have its deletes."

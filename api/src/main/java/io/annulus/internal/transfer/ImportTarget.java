@@ -10,6 +10,9 @@ public interface ImportTarget {
     enum Hazard {
         /** It has purged beyond the export's {@link ReceivedDeletes}. */
         INCOMPLETE_FILE,
+        /** The file is from elsewhere, and this region has purged since the end of a link that only received. */
+        UNSENT_DELETES,
+
         /** A removed member has brought its records since the export began. */
         LATE_DELETES
     }

@@ -41,6 +41,9 @@ public final class Separations {
     private static final Family<String, Long> SEPARATED =
             MetadataKey.family("separated/REGION/KEYSPACE", TextCodec.LONG);
 
+    /** This region's name when it left a link that did not send the keyspace. It stays as long as the separation. */
+    private static final Family<String, String> ONE_WAY = MetadataKey.family("one-way/REGION/KEYSPACE", TextCodec.TEXT);
+
     /** A ring with so many agreed values keeps the remaining room for others, and for the first reports of linearizable copies, which no acceptance covers. */
     public static final int MOST_VALUES_FOR_REPORTS = AgreedValues.MOST - 512;
 
@@ -91,6 +94,28 @@ public final class Separations {
         return regionsIn(SEPARATED, agreed, keyspace);
     }
 
+    /** This region's name, if it has or had values from a region to which it did not send its own deletes. */
+    public static Optional<String> nameAsMereReceiver(AgreedValues agreed, String keyspace) {
+        Links links = new Links(agreed);
+        return links.of(keyspace).stream().anyMatch(link -> !link.sends(keyspace))
+                ? Optional.of(links.name())
+                : regions(agreed, keyspace).stream()
+                        .flatMap(region -> ONE_WAY.under(region).get(agreed, keyspace).stream())
+                        .findFirst();
+    }
+
+    /** The time of purge at the end of a link that only received. Until then the region's own deletes were kept. {@code Long.MAX_VALUE} without one. */
+    public static long oneWayMillis(AgreedValues agreed, String keyspace) {
+        return regions(agreed, keyspace).stream()
+                .filter(region -> ONE_WAY.under(region).isIn(agreed, keyspace))
+                .flatMapToLong(region -> separatedMillis(agreed, region, keyspace))
+                .reduce(Long.MAX_VALUE, Math::min);
+    }
+
+    private static AgreedValues withoutSeparation(AgreedValues agreed, String region, String keyspace) {
+        return ONE_WAY.under(region).without(SEPARATED.under(region).without(agreed, keyspace), keyspace);
+    }
+
     private static List<String> regionsIn(Family<String, Long> family, AgreedValues agreed, String keyspace) {
         return family.ids(agreed).stream()
                 .filter(name -> name.endsWith("/" + keyspace))
@@ -102,7 +127,7 @@ public final class Separations {
     public static AgreedValues withoutOthers(AgreedValues before, String region, String keyspace) {
         AgreedValues agreed = before;
         for (String other : regions(before, keyspace)) {
-            agreed = other.equals(region) ? agreed : SEPARATED.under(other).without(agreed, keyspace);
+            agreed = other.equals(region) ? agreed : withoutSeparation(agreed, other, keyspace);
         }
         return agreed;
     }
@@ -124,7 +149,11 @@ public final class Separations {
         AgreedValues next = after;
         Optional<Link> link = new Links(after).to(region);
         List<String> received = link.map(Link::received).orElse(List.of());
-        for (String keyspace : new Links(before).to(region).map(Link::received).orElse(List.of())) {
+        Links former = new Links(before);
+        for (String keyspace : former.to(region).map(Link::received).orElse(List.of())) {
+            if (!received.contains(keyspace) && !former.to(region).orElseThrow().sends(keyspace)) {
+                next = ONE_WAY.under(region).with(next, keyspace, former.name());
+            }
             if (!received.contains(keyspace) && !SEPARATED.under(region).isIn(after, keyspace)) {
                 long millis = host.keyspace(keyspace)
                         .map(LinkedKeyspace::announcedPurgeMillis)
@@ -139,8 +168,7 @@ public final class Separations {
     /** @param link the one over which the region has caught up; nothing ends if it has changed since */
     public static AgreedValues ended(AgreedValues agreed, Link link, String keyspace) {
         return new Links(agreed).to(link.region()).equals(Optional.of(link))
-                ? RestoredData.checked(
-                        SEPARATED.under(link.region()).without(agreed, keyspace), keyspace, link.region())
+                ? RestoredData.checked(withoutSeparation(agreed, link.region(), keyspace), keyspace, link.region())
                 : agreed;
     }
 

@@ -48,10 +48,13 @@ public final class ExportHistory {
         return regions;
     }
 
-    /** A detached region has no name. It is known by the keyspace's generation and by its {@link #senders}. */
+    /** A detached region is known by the keyspace's generation and by its {@link #senders}. Several regions may only receive from the same ones. */
     static long sourceId(AgreedValues agreed, String keyspace) {
         Generation generation = Generation.of(agreed, keyspace);
-        return generation.id(generation.wireName(keyspace) + " " + String.join(",", senders(agreed, keyspace)));
+        String own = Separations.nameAsMereReceiver(agreed, keyspace)
+                .map(name -> " " + name)
+                .orElse("");
+        return generation.id(generation.wireName(keyspace) + " " + String.join(",", senders(agreed, keyspace)) + own);
     }
 
     /** Such data may never have been linked, so its time of separation must not lead to a refusal. */

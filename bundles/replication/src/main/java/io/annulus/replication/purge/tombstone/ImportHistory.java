@@ -57,7 +57,7 @@ public record ImportHistory(NodeContext node, PurgedTimes purged, StalenessTrack
                 done.onResult(
                         isPurgedBeyond(keyspace, received, isAnnounced)
                                 ? Optional.of(Hazard.INCOMPLETE_FILE)
-                                : lateDeletes(keyspace, exportMillis));
+                                : ownDeletes(keyspace, received).or(() -> lateDeletes(keyspace, exportMillis)));
             } else {
                 done.onFailure(new UnavailableException(
                         "The merge cannot tell which deletes were purged, because this node is not in touch with most members."
@@ -65,6 +65,14 @@ public record ImportHistory(NodeContext node, PurgedTimes purged, StalenessTrack
                         Receipt.none(0)));
             }
         });
+    }
+
+    private Optional<Hazard> ownDeletes(KeyspaceState keyspace, ReceivedDeletes received) {
+        AgreedValues agreed = node.ring().agreed();
+        return purged.announcedMillis(keyspace) > Separations.oneWayMillis(agreed, keyspace.name())
+                        && received.sourceId() != ExportHistory.sourceId(agreed, keyspace.name())
+                ? Optional.of(Hazard.UNSENT_DELETES)
+                : Optional.empty();
     }
 
     /** They may be of any age, so every purge counts. */

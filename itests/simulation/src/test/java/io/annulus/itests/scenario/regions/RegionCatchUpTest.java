@@ -5,6 +5,7 @@ import static io.annulus.itests.scenario.regions.Carts.assertHas;
 import static io.annulus.itests.scenario.regions.Carts.carts;
 import static io.annulus.itests.scenario.regions.Carts.keyWhere;
 import static io.annulus.rig.sim.TestData.bytes;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -195,6 +196,10 @@ class RegionCatchUpTest {
         rings.world.network().heal();
         rings.links.heal();
         if (othersRestart) {
+            assertArrayEquals(
+                    bytes("0 true east4"),
+                    east.node(1).storage().system().read("departed").orElseThrow(),
+                    "as frozen with format 11");
             IntStream.rangeClosed(1, 3).forEach(i -> east.node(i).crash());
             IntStream.rangeClosed(1, 3).forEach(i -> east.node(i).restart());
             rings.seconds(10);
