@@ -1,5 +1,6 @@
 package io.annulus.api;
 
+import io.annulus.internal.PriorRead;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.Objects;
@@ -52,6 +53,10 @@ public final class Context {
     /** Whether this is the empty context. */
     public boolean isNone() {
         return bytes.length == 0;
+    }
+
+    boolean isOverwriting() {
+        return equals(DEFAULT) || equals(CURRENT) || bytes.length > 0 && bytes[0] == PriorRead.MARK;
     }
 
     /** A copy of the bytes. */

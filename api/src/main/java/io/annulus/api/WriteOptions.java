@@ -116,7 +116,7 @@ public record WriteOptions(
 
     /** Whether these options replace whatever the key holds, because they were given no context. */
     public boolean isOverwriting() {
-        return context.equals(Context.DEFAULT) || context.equals(Context.CURRENT);
+        return context.isOverwriting();
     }
 
     /** Whether these options name versions to replace, and therefore belong to one key. */

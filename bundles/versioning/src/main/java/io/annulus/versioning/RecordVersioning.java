@@ -414,6 +414,12 @@ public final class RecordVersioning implements RecordFormat {
     }
 
     @Override
+    public byte[] recordOf(byte[] context) {
+        Seen seen = ContextCodec.decode(context);
+        return RecordCodec.encode(new CausalRecord(seen.top().timestamp(), seen.dots(), List.of(), seen.top()));
+    }
+
+    @Override
     public int unsettled(byte[] record) {
         return Tallies.unsettled(openCausal(record).context().vector());
     }

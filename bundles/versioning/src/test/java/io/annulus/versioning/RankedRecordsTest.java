@@ -58,6 +58,22 @@ class RankedRecordsTest {
     }
 
     @Test
+    void aRankedContextServesAnOverwriteAsWellAsItsRecord() {
+        forEachRecord(record -> {
+            byte[] context = versioning.contextOf(record);
+            Stamp stamp = stamp(1);
+            byte[] after = versioning
+                    .overwrite(Optional.of(versioning.recordOf(context)), stamp, Optional.of(new byte[1]))
+                    .record();
+
+            if (versioning.isRankedContext(context)) {
+                assertEquals(List.of(stamp.dot()), current(versioning.join(after, record)));
+                assertFalse(versioning.overrules(record, versioning.basisOf(after)));
+            }
+        });
+    }
+
+    @Test
     void anOverwriteWinsOverEverythingThatItSaw() {
         forEachRecord(record -> {
             Stamp stamp = stamp(1);

@@ -8,13 +8,14 @@ import io.annulus.api.CorruptRangeException;
 import io.annulus.api.GuaranteeNotMetException;
 import io.annulus.api.OutcomeUnknownException;
 import io.annulus.api.ReadOptions;
+import io.annulus.api.ReadResult;
 import io.annulus.api.UnavailableException;
 import io.annulus.api.WriteFate;
 import io.annulus.api.WriteOptions;
-import io.annulus.api.map.AsyncMap;
 import io.annulus.api.map.Outcome;
 import io.annulus.api.map.Siblings;
 import io.annulus.api.map.TypedMap;
+import io.annulus.internal.PriorRead;
 import io.annulus.maps.Update.End;
 import io.annulus.spi.map.MapHost.Served;
 import java.util.Optional;
@@ -24,6 +25,9 @@ import java.util.function.Function;
 /** The calls of an available map. Each asks for the keyspace's R and W, and for one replica if those cannot be reached. Any thread. */
 final class AvailableBytes extends ByteMap {
     private static final WriteOptions OR_ONE = WriteOptions.defaults().orElse(WriteOptions.acks(1));
+
+    /** @param context for the write that replaces the value */
+    private record Previous(Optional<byte[]> value, Context context) {}
 
     AvailableBytes(MapKeyspace keyspace, WriteOrder order, Siblings<byte[]> siblings) {
         super(keyspace, order, siblings);
@@ -35,15 +39,14 @@ final class AvailableBytes extends ByteMap {
     }
 
     private CompletionStage<Optional<byte[]>> read(Served served, byte[] key) {
-        return reading(typed(served), map -> map.get(key)).thenApply(Outcome::value);
+        return reading(level -> typed(served).with(level).async().get(key)).thenApply(Outcome::value);
     }
 
     /** The fallback of {@link ReadOptions} would also read one replica of a range in doubt, and report a lost key as absent. */
-    private static <T> CompletionStage<T> reading(
-            TypedMap<byte[], byte[]> map, Function<AsyncMap<byte[], byte[]>, CompletionStage<T>> call) {
-        return call.apply(map.async())
+    private static <T> CompletionStage<T> reading(Function<ReadOptions, CompletionStage<T>> call) {
+        return call.apply(ReadOptions.defaults())
                 .exceptionallyCompose(failure -> Retries.causeOf(failure) instanceof UnavailableException
-                        ? call.apply(map.with(ReadOptions.one()).async())
+                        ? call.apply(ReadOptions.one())
                         : failedFuture(failure));
     }
 
@@ -80,12 +83,26 @@ final class AvailableBytes extends ByteMap {
     /** The write goes ahead even if no owner of the key can be read. */
     @Override
     CompletionStage<Optional<byte[]>> exchange(byte[] key, Optional<byte[]> value, long ttlMillis) {
-        return keyspace.call((served, retries) -> read(served, key)
+        return keyspace.call((served, retries) -> previous(served, key)
                 .exceptionallyCompose(failure -> isUnreadable(Retries.causeOf(failure))
-                        ? completedFuture(Optional.empty())
+                        ? completedFuture(new Previous(Optional.empty(), Context.CURRENT))
                         : failedFuture(failure))
-                .thenCompose(previous -> write(served, key, value, retries, options(retries, ttlMillis))
-                        .thenApply(none -> previous)));
+                .thenCompose(previous -> write(
+                                served,
+                                key,
+                                value,
+                                retries,
+                                options(retries, ttlMillis).withContext(previous.context()))
+                        .thenApply(none -> previous.value())));
+    }
+
+    /** Siblings are rare, so the typed map reads them again to resolve them. */
+    private CompletionStage<Previous> previous(Served served, byte[] key) {
+        return reading(level -> served.keyspace().get(key, level))
+                .thenCompose(result -> result instanceof ReadResult.Found found
+                                && found.siblings().size() > 1
+                        ? read(served, key).thenApply(value -> new Previous(value, Context.CURRENT))
+                        : completedFuture(new Previous(result.value(), PriorRead.contextAfter(result))));
     }
 
     private static boolean isUnreadable(Throwable cause) {
@@ -99,7 +116,8 @@ final class AvailableBytes extends ByteMap {
             byte[] key, long ttlMillis, Function<Optional<byte[]>, Update.Step<T>> function) {
         return keyspace.call((served, retries) -> {
             Update<T> update = new Update<>(function);
-            return reading(typed(served).with(OR_ONE.withTtlMillis(ttlMillis)), map -> update.run(map, key))
+            TypedMap<byte[], byte[]> map = typed(served).with(OR_ONE.withTtlMillis(ttlMillis));
+            return reading(level -> update.run(map.with(level).async(), key))
                     .exceptionallyCompose(failure -> Retries.causeOf(failure) instanceof OutcomeUnknownException unknown
                                     && unknown.writeId().isPresent()
                             ? fateOf(key, unknown, retries).thenApply(fate -> endOf(update, fate, unknown))

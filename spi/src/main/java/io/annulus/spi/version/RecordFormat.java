@@ -107,6 +107,9 @@ public interface RecordFormat extends Versioning {
     /** The context that a client would get for a causal record. */
     byte[] contextOf(byte[] record);
 
+    /** A causal record without values that has seen a context, and whose latest overwrite has its greatest rank. */
+    byte[] recordOf(byte[] context);
+
     /** The number of entries and dots in a record's context; 0 for a last-write-wins record. Fast. */
     int contextSize(byte[] record);
 

@@ -229,6 +229,11 @@ public abstract class ForwardingVersioning implements RecordFormat {
     }
 
     @Override
+    public final byte[] recordOf(byte[] context) {
+        return real.recordOf(context);
+    }
+
+    @Override
     public int unsettled(byte[] record) {
         return real.unsettled(record);
     }

@@ -1,7 +1,9 @@
 package io.annulus.replication.keyspace.keys;
 
+import io.annulus.api.Context;
 import io.annulus.api.WriteOptions;
 import io.annulus.api.ring.Token;
+import io.annulus.internal.PriorRead;
 import io.annulus.internal.session.Floor;
 import io.annulus.internal.session.SessionLog;
 import io.annulus.replication.node.context.KeyspaceState;
@@ -39,7 +41,9 @@ public record PutRequest(
                 key,
                 value,
                 options.isOverwriting()
-                        ? new Replacement(WriteIntent.PLAIN, new byte[0])
+                        ? PriorRead.seenIn(options.context())
+                                .map(Replacement::afterRead)
+                                .orElse(Replacement.OVERWRITE)
                         : new Replacement(WriteIntent.REPLACE, options.context().toBytes()),
                 options,
                 firstOwners,
@@ -71,6 +75,12 @@ public record PutRequest(
 
     public PutRequest with(WriteIntent other, byte[] context) {
         return new PutRequest(token, key, value, new Replacement(other, context), options, firstOwners, generation);
+    }
+
+    /** The same overwrite, if its caller's read is not to be used. Its options then equal those of others, which can share its write. */
+    PutRequest withoutRead() {
+        WriteOptions current = options.withContext(Context.CURRENT);
+        return new PutRequest(token, key, value, Replacement.OVERWRITE, current, firstOwners, generation);
     }
 
     public PutRequest onlyIn(String wireName) {

@@ -137,6 +137,10 @@ public record QuorumKeys(
             if (awaitsRestore.getAsBoolean()) {
                 throw caller.restoreRefusal();
             }
+            // A write that waits may be written for others too, and their calls may be younger than its read.
+            PutRequest ordered = request.replacement().hasRead() && order.isBusy(state, request.key())
+                    ? request.withoutRead()
+                    : request;
             BiConsumer<Integer, Completion<WriteResult>> write = (millis, written) -> SessionMigration.whenArrived(
                     node,
                     state,
@@ -144,8 +148,8 @@ public record QuorumKeys(
                     millis,
                     written,
                     left -> writes.put(
-                            narrowed(state, request.firstOwners()), request, lifetime, awaitsRestore, left, written));
-            order.enter(state, request.key(), new OrderedWrite(node, request, lifetime, leftMillis, write, done));
+                            narrowed(state, request.firstOwners()), ordered, lifetime, awaitsRestore, left, written));
+            order.enter(state, request.key(), new OrderedWrite(node, ordered, lifetime, leftMillis, write, done));
         };
         WriteOptions options = request.options();
         Operation kind = request.value().isEmpty() ? Operation.DELETE : Operation.PUT;

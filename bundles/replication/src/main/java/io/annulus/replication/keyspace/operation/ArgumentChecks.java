@@ -6,6 +6,7 @@ import io.annulus.api.ReadOptions;
 import io.annulus.api.Receipt;
 import io.annulus.api.WriteOptions;
 import io.annulus.api.ring.Token;
+import io.annulus.internal.PriorRead;
 import io.annulus.replication.node.context.NodeContext;
 import io.annulus.replication.node.context.Placement;
 import io.annulus.spi.version.Versioning;
@@ -62,7 +63,9 @@ public record ArgumentChecks(NodeContext node, Versioning versioning, Supplier<I
                         + "' has maxVersionsBehind, so it cannot use a sloppy quorum. Remove that option.");
             }
         }
-        if (!options.isOverwriting()) {
+        if (options.isOverwriting()) {
+            PriorRead.seenIn(options.context()).ifPresent(versioning::verifyContext);
+        } else {
             versioning.verifyContext(options.context().toBytes());
         }
     }

@@ -97,6 +97,11 @@ public final class KeyOrder {
         this.node = node;
     }
 
+    /** Whether a write of the key runs or waits. */
+    public boolean isBusy(KeyspaceState keyspace, byte[] key) {
+        return lines.containsKey(new RecordKey(keyspace.name(), key));
+    }
+
     /** Starts a call after the earlier ones of its key, perhaps before this method returns. */
     public void enter(KeyspaceState keyspace, byte[] key, Call call) {
         if (node.isClosed()) {

@@ -7,7 +7,7 @@ import java.util.List;
 
 /**
  * What a forwarded causal write carries in the place of its context. From feature level 5 on that is u8 6, u8 the ordinal of the intent,
- * i64 timestamp and i32 turn, big endian, and then the context.
+ * i64 timestamp and i32 turn, big endian, u8 1 if an overwrite has read, and then the context.
  *
  * @param timestamp of the sender's hybrid clock, so that its writes of a key stay in order under different coordinators; 0 if it has none
  *
@@ -15,7 +15,7 @@ import java.util.List;
 record ForwardedContext(Replacement replacement, long timestamp) {
 
     private static final byte MARK = 6;
-    private static final int HEADER_BYTES = 2 + Long.BYTES + Integer.BYTES;
+    private static final int HEADER_BYTES = 3 + Long.BYTES + Integer.BYTES;
     private static final List<WriteIntent> INTENTS = List.of(WriteIntent.values());
 
     /** An invalid header stays in the context, which is then refused as malformed. */
@@ -27,10 +27,9 @@ record ForwardedContext(Replacement replacement, long timestamp) {
         }
         ByteBuffer in = ByteBuffer.wrap(bytes, 2, HEADER_BYTES - 2);
         long timestamp = in.getLong();
+        byte[] seen = Arrays.copyOfRange(bytes, HEADER_BYTES, bytes.length);
         return new ForwardedContext(
-                new Replacement(
-                        INTENTS.get(bytes[1]), Arrays.copyOfRange(bytes, HEADER_BYTES, bytes.length), in.getInt()),
-                timestamp);
+                new Replacement(INTENTS.get(bytes[1]), seen, in.getInt(), in.get() == 1), timestamp);
     }
 
     byte[] encode() {
@@ -39,6 +38,7 @@ record ForwardedContext(Replacement replacement, long timestamp) {
                 .put((byte) replacement.intent().ordinal())
                 .putLong(timestamp)
                 .putInt(replacement.turnMillis())
+                .put((byte) (replacement.hasRead() ? 1 : 0))
                 .put(replacement.seen())
                 .array();
     }

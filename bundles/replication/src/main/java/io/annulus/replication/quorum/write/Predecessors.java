@@ -89,6 +89,9 @@ final class Predecessors {
                 proceedBlindly();
             } else if (needsWholeRead()) {
                 read();
+            } else if (isReadEnough()) {
+                known = Optional.of(composer.versioning().recordOf(command.seen()));
+                proceed(put.completion());
             } else {
                 List<RingMember> owners = new ArrayList<>(majority);
                 int others = 0;
@@ -102,6 +105,12 @@ final class Predecessors {
                 }
                 ask(owners, this::read);
             }
+        }
+
+        /** The context of a key that was never overwritten does not say how its values rank. */
+        private boolean isReadEnough() {
+            return command.replacement().hasRead()
+                    && (command.seen().length == 0 || composer.versioning().isRankedContext(command.seen()));
         }
 
         /** A write with an id may keep what it finds, and a listener gets what is removed, so both need the values. */
