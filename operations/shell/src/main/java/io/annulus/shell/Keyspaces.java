@@ -14,9 +14,9 @@ public final class Keyspaces {
         List<String> names =
                 annulus.keyspaces().stream().map(KeyspaceSettings::name).toList();
         String existing = names.isEmpty()
-                ? "This node has no keyspaces. Create etc/annulus.keyspace-" + name + ".cfg on every node."
-                : "Keyspaces: " + String.join(", ", names) + ". Select one with -k, or create etc/annulus.keyspace-"
-                        + name + ".cfg on every node.";
-        return new CommandException("There is no keyspace '" + name + "'. " + existing);
+                ? "This node has no keyspaces."
+                : "Keyspaces: " + String.join(", ", names) + ". Select one with -k.";
+        return new CommandException("There is no keyspace '" + name + "'. " + existing
+                + " kv:keyspace-create adds a keyspace, and a map exists once a program has opened it.");
     }
 }
