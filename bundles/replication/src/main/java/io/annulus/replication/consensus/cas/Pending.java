@@ -120,7 +120,7 @@ abstract sealed class Pending permits PendingCommand, PendingFunction {
     }
 
     String waited() {
-        return " The call waited " + deadline.waitedMillis(node.now()) + " ms.";
+        return " This attempt waited " + deadline.waitedMillis(node.now()) + " ms.";
     }
 
     void fail(AnnulusException failure) {
