@@ -77,7 +77,7 @@ record MapOpening(MapKeyspace keyspace, MapTypes<?, ?> types) {
         return ByteMap.typed(served, Siblings.newest()).async().iterate(cursor).thenCompose(page -> {
             for (Map.Entry<byte[], byte[]> entry : page.items()) {
                 types.decodeKey(entry.getKey());
-                types.decodeValue(entry.getValue());
+                types.decodeValueOf(entry);
             }
             return page.next()
                     .filter(any -> page.items().isEmpty())

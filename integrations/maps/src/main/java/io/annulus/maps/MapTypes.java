@@ -6,10 +6,13 @@ import io.annulus.api.map.MapOptions;
 import io.annulus.api.map.Siblings;
 import io.annulus.internal.task.ClassLoaders;
 import io.annulus.spi.map.MapDescription;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BinaryOperator;
+import java.util.function.Supplier;
 
 /** Converts the keys and values of one map, each with the class loader of its codec. Any thread. */
 record MapTypes<K, V>(
@@ -46,19 +49,25 @@ record MapTypes<K, V>(
     }
 
     K decodeKey(byte[] bytes) {
-        return decode(keys, keyClass, "key", bytes);
+        return decode(keys, keyClass, () -> "a key", bytes);
     }
 
     V decodeValue(byte[] bytes) {
-        return decode(values, valueClass, "value", bytes);
+        return decode(values, valueClass, () -> "a value", bytes);
     }
 
-    private <T> T decode(Codec<T> codec, Class<T> type, String what, byte[] bytes) {
+    /** For a caller that has not named the key, so the error does. */
+    V decodeValueOf(Map.Entry<byte[], byte[]> entry) {
+        Supplier<String> what = () -> "a value under key '" + new String(entry.getKey(), StandardCharsets.UTF_8) + "'";
+        return decode(values, valueClass, what, entry.getValue());
+    }
+
+    private <T> T decode(Codec<T> codec, Class<T> type, Supplier<String> what, byte[] bytes) {
         try {
             return ClassLoaders.callWith(codec.classLoader(), () -> codec.decode(bytes));
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(
-                    "Map '" + name + "' has a " + what + " that is no " + type.getTypeName() + ". Cause: "
+                    "Map '" + name + "' has " + what.get() + " that is no " + type.getTypeName() + ". Cause: "
                             + e.getMessage(),
                     e);
         }

@@ -131,7 +131,7 @@ final class MapViews {
 
         @Override
         public Iterator<V> iterator() {
-            return entries(stored -> map.types.decodeValue(stored.getValue()));
+            return entries(map.types::decodeValueOf);
         }
 
         @Override
@@ -160,8 +160,8 @@ final class MapViews {
 
         @Override
         public Iterator<Entry<K, V>> iterator() {
-            return entries(stored -> new LiveEntry<>(
-                    map, map.types.decodeKey(stored.getKey()), map.types.decodeValue(stored.getValue())));
+            return entries(stored ->
+                    new LiveEntry<>(map, map.types.decodeKey(stored.getKey()), map.types.decodeValueOf(stored)));
         }
 
         @Override

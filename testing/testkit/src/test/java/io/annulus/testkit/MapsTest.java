@@ -313,6 +313,7 @@ class MapsTest {
         Stages.await(keyspace.put("tea".getBytes(UTF_8), "many".getBytes(UTF_8)));
 
         assertRefused("'default' has a value that is no java.lang.Long", () -> map.get("tea"));
+        assertRefused("a value under key 'tea' that is no java.lang.Long", map::toString);
         assertMessage("was applied", assertThrows(IllegalStateException.class, () -> map.put("tea", 1L)));
         assertEquals(1L, map.get("tea"));
     }
