@@ -33,6 +33,21 @@ class LivenessJudgeTest {
                         peace 1000
                         c1 put k v1 1000..1010 info holders-unknown
                         """),
+                Case.good("refused behind a write from before peace", Mode.SIBLINGS, """
+                        peace 1000
+                        c1 put k v1 at=n1 900..1050 info
+                        c2 put k v2 at=n1 1000..1040 fail OverloadedException
+                        """),
+                Case.bad(
+                        "refused beside such a write on another node",
+                        Mode.SIBLINGS,
+                        """
+                        peace 1000
+                        c1 put k v1 at=n2 900..1050 info
+                        c2 put k v2 at=n1 1000..1040 fail OverloadedException
+                        """,
+                        "ended with FAIL: OverloadedException",
+                        1),
                 Case.good("no peace, no promise", Mode.SIBLINGS, """
                         c1 put k v1 0..9000 info
                         c2 put k v2 10.. open
