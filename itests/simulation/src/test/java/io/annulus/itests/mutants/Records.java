@@ -7,6 +7,7 @@ import io.annulus.spi.version.Versioned;
 import io.annulus.spi.version.Versioning;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -71,8 +72,11 @@ final class Records {
         if (siblings.isEmpty() || siblings.get(siblings.size() - 1).value().length == 0) {
             return record;
         }
+        // Ranks and bounds follow the values.
+        String value = new String(siblings.get(siblings.size() - 1).value(), StandardCharsets.ISO_8859_1);
+        int start = new String(record, StandardCharsets.ISO_8859_1).lastIndexOf(value);
         byte[] damaged = record.clone();
-        damaged[damaged.length - CRC_BYTES - 1] ^= 0x40;
+        damaged[start + value.length() - 1] ^= 0x40;
         return damaged;
     }
 
