@@ -10,6 +10,25 @@ class LivenessJudgeTest {
 
     static final Duration BOUND = Duration.ofNanos(100);
 
+    static Stream<Case> waitingWrites() {
+        return Stream.of(
+                Case.good("refused behind a write from before peace", Mode.SIBLINGS, """
+                        peace 1000
+                        c1 put k v1 at=n1 900..1050 info
+                        c2 put k v2 at=n1 1000..1040 fail OverloadedException
+                        """),
+                Case.bad(
+                        "refused beside such a write on another node",
+                        Mode.SIBLINGS,
+                        """
+                        peace 1000
+                        c1 put k v1 at=n2 900..1050 info
+                        c2 put k v2 at=n1 1000..1040 fail OverloadedException
+                        """,
+                        "ended with FAIL: OverloadedException",
+                        1));
+    }
+
     static Stream<Case> cases() {
         return Stream.of(
                 Case.good("slow and failed while there are faults", Mode.SIBLINGS, """
@@ -33,21 +52,6 @@ class LivenessJudgeTest {
                         peace 1000
                         c1 put k v1 1000..1010 info holders-unknown
                         """),
-                Case.good("refused behind a write from before peace", Mode.SIBLINGS, """
-                        peace 1000
-                        c1 put k v1 at=n1 900..1050 info
-                        c2 put k v2 at=n1 1000..1040 fail OverloadedException
-                        """),
-                Case.bad(
-                        "refused beside such a write on another node",
-                        Mode.SIBLINGS,
-                        """
-                        peace 1000
-                        c1 put k v1 at=n2 900..1050 info
-                        c2 put k v2 at=n1 1000..1040 fail OverloadedException
-                        """,
-                        "ended with FAIL: OverloadedException",
-                        1),
                 Case.good("no peace, no promise", Mode.SIBLINGS, """
                         c1 put k v1 0..9000 info
                         c2 put k v2 10.. open
@@ -95,7 +99,7 @@ class LivenessJudgeTest {
     }
 
     @ParameterizedTest
-    @MethodSource("cases")
+    @MethodSource({"cases", "waitingWrites"})
     void findsWhatIsWrongAndNothingElse(Case written) {
         written.check(new LivenessJudge(BOUND));
     }
