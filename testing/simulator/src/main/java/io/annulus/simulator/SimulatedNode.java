@@ -140,6 +140,11 @@ public final class SimulatedNode implements NodeRuntime {
         dead = true;
     }
 
+    /** Undoes {@link #die}, as when a machine that was given up is found again with its disk. It is still down. */
+    public void revive() {
+        dead = false;
+    }
+
     /**
      * Starts a node that is down, on the disk that it had.
      *

@@ -37,6 +37,8 @@ final class Redeploys {
 
     static final String SETTING = "disposable.members";
 
+    private static final String GRACE = "disposable.grace.seconds";
+    private static final Duration EARLY_STOP = Duration.ofSeconds(24);
     private static final Duration LOOK = Duration.ofMillis(100);
     private static final Duration STOP = Duration.ofSeconds(40);
 
@@ -70,7 +72,8 @@ final class Redeploys {
         if (region.ring().isPresent()) {
             convert();
             watch();
-            List<Runnable> steps = new ArrayList<>(List.of(this::step, this::step));
+            List<Runnable> steps =
+                    new ArrayList<>(List.of(this::step, stage.anyOf(List.<Runnable>of(this::step, this::scaleToOne))));
             steps.add(stage.random.nextInt(3), stage.anyOf(List.<Runnable>of(this::loseMajority, this::loseAll)));
             for (int i = 0; heal() && i < steps.size(); i++) {
                 steps.get(i).run();
@@ -84,7 +87,7 @@ final class Redeploys {
         stage.note("OPERATOR makes the nodes of " + region + " disposable");
         region.settings.automatic.clear();
         region.settings.keys.put(SETTING, "3");
-        region.settings.keys.put("disposable.grace.seconds", stage.anyOf(List.of("5", "5", "12")));
+        region.settings.keys.put(GRACE, stage.anyOf(List.of("5", "12", "20")));
         region.dns.answer(
                 asker -> instances().stream().map(SimulatedAnnulus::node).toList());
         for (SimulatedAnnulus node : instances()) {
@@ -129,13 +132,41 @@ final class Redeploys {
         }
         List<SimulatedAnnulus> stopping = old.subList(kills ? 1 : 0, old.size());
         stage.note("OPERATOR stops " + stopping.stream().map(Region::idOf).toList());
-        List<Stop> stops = stopping.stream()
-                .map(node ->
-                        new Stop(node, node.node().loop(), node.node().drain().toCompletableFuture()))
-                .toList();
+        List<Stop> stops = stopping.stream().map(Redeploys::beginStop).toList();
         storm();
         stops.forEach(this::finish);
         add(missing - early);
+    }
+
+    /** The instance that stays is away for less than its grace time. A stop that ends early destroys its disk, handed over or not. */
+    private void scaleToOne() {
+        if (keepsNames() || !region.bearsLoss()) {
+            step();
+            return;
+        }
+        SimulatedAnnulus stays = stage.anyOf(members());
+        int graceMillis = 1_000 * Integer.parseInt(region.settings.keys.get(GRACE));
+        Duration away = Duration.ofMillis(graceMillis - 1_000L - stage.random.nextInt(graceMillis / 2));
+        stage.note("OPERATOR scales to " + stays.node() + ", which is cut off for " + away);
+        stage.world.after(away, stage.world.network().isolate(stays.node())::cancel);
+        clients.wake();
+        stage.pause(0, 500);
+        List<Stop> stops = members().stream()
+                .filter(node -> node != stays)
+                .map(Redeploys::beginStop)
+                .toList();
+        if (stage.poll(() -> stops.stream().allMatch(stop -> stop.drained().isDone()), EARLY_STOP)) {
+            stops.forEach(stop -> stop.node().node().die());
+        } else {
+            stops.forEach(this::finish);
+        }
+        if (heal()) {
+            add(3 - members().size());
+        }
+    }
+
+    private static Stop beginStop(SimulatedAnnulus node) {
+        return new Stop(node, node.node().loop(), node.node().drain().toCompletableFuture());
     }
 
     private void storm() {
@@ -200,7 +231,24 @@ final class Redeploys {
         stage.note(region + " has started empty" + (client.isPresent() ? " beside a client" : ""));
         clients.wake();
         stage.pause(2_000, 4_000);
-        client.ifPresent(node -> node.node().die());
+        client.ifPresentOrElse(
+                node -> node.node().die(),
+                () -> bringBack(
+                        lost.stream().filter(node -> node.node().isDead()).toList()));
+    }
+
+    /** Instances of the lost ring start again on their disks, and must serve nothing. */
+    private void bringBack(List<SimulatedAnnulus> old) {
+        stage.note("OPERATOR starts " + old.stream().map(Region::idOf).toList() + " on the disks of the lost ring");
+        for (SimulatedAnnulus node : old) {
+            node.node().revive();
+            nodes.start(region, node);
+        }
+        clients.wake();
+        if (stage.poll(() -> old.stream().anyMatch(SimulatedAnnulus::serves), Duration.ofSeconds(10))) {
+            stage.violation("one ring", "A member of the lost ring serves beside the ring that started empty.");
+        }
+        old.forEach(node -> node.node().die());
     }
 
     private void replace(List<SimulatedAnnulus> lost) {
