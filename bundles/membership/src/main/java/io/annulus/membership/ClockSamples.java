@@ -86,7 +86,7 @@ final class ClockSamples {
         return recent.values();
     }
 
-    /** The last probe of each node. Other samples would give the voters, who are asked more often, too much weight. */
+    /** The last probe of each node. Other samples may have had a long round trip. */
     Collection<Sample> probes() {
         return probes.values();
     }

@@ -3,6 +3,7 @@ package io.annulus.membership;
 import io.annulus.api.cluster.Endpoint;
 import io.annulus.api.cluster.MemberStatus;
 import io.annulus.api.cluster.MemberView;
+import io.annulus.api.cluster.NodeId;
 import io.annulus.membership.ClockSamples.Held;
 import io.annulus.membership.ClockSamples.Reply;
 import io.annulus.membership.ClockSamples.Sample;
@@ -17,7 +18,6 @@ import io.annulus.spi.runtime.Messenger;
 import io.annulus.spi.runtime.NodeRuntime;
 import io.annulus.spi.runtime.Sender;
 import io.annulus.spi.time.ClockTrust;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -27,7 +27,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Decides whether this node's clock is trusted. It probes one random node after another, and gives the hybrid clock their median offset. It
+ * Decides whether this node's clock is trusted. It probes one random voter after another, and gives the hybrid clock their median offset. It
  * also answers the clock requests of others. Owned by the event loop.
  */
 final class ClockWatch {
@@ -119,9 +119,15 @@ final class ClockWatch {
         return runtime.clock().jumpMillis() != 0 || isContradicted() ? MOST_ROUND_TRIP_NANOS : INTERVAL_NANOS;
     }
 
+    /** Other nodes may be many on one machine. Only a ring with one voter, or none yet, needs their clocks. */
+    private boolean isJudge(NodeId node) {
+        return poll.voters().size() < 2 || poll.isVoter(node);
+    }
+
     private Stream<Endpoint> others() {
         return members.get().stream()
-                .filter(view -> view.status() == MemberStatus.UP)
+                .filter(view -> view.status() == MemberStatus.UP
+                        && isJudge(view.member().node()))
                 .map(view -> view.member().endpoint())
                 .filter(endpoint -> !endpoint.equals(messenger.local()));
     }
@@ -165,7 +171,12 @@ final class ClockWatch {
     /** Nodes that distrust their own clock count only if there is no other. A node that distrusts its own believes one that does not. */
     private void judge() {
         HybridClock clock = runtime.clock();
-        Collection<Sample> probes = samples.probes();
+        List<Sample> probes = samples.probes().stream()
+                .filter(probe -> isJudge(probe.reply().node()))
+                .toList();
+        if (probes.isEmpty()) {
+            return;
+        }
 
         boolean known = probes.stream().anyMatch(probe -> probe.reply().isTrusted());
         List<Long> ahead = probes.stream()

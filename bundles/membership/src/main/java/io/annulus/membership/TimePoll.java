@@ -300,7 +300,11 @@ final class TimePoll {
         return new TimeVote(voters.size(), time.toleranceMillis());
     }
 
-    private boolean isVoter(NodeId node) {
+    List<RingMember> voters() {
+        return voters;
+    }
+
+    boolean isVoter(NodeId node) {
         return voters.stream().anyMatch(voter -> voter.node().equals(node));
     }
 
