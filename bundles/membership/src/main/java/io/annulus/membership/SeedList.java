@@ -91,13 +91,24 @@ final class SeedList {
         hosts.forEach(this::lookUp);
         List<Endpoint> listed = new ArrayList<>();
         for (Endpoint seed : written) {
-            List<String> found = isName(seed.host()) ? addressesOf(seed.host()) : List.of(seed.host());
+            List<String> found = isName(seed.host()) ? ofOneFamily(addressesOf(seed.host())) : List.of(seed.host());
             if (found.isEmpty()) {
                 return List.of();
             }
             found.forEach(address -> listed.add(new Endpoint(address, seed.port())));
         }
         return listed;
+    }
+
+    /** A dual-stack name has two addresses for each instance, and a node listens on one. */
+    private List<String> ofOneFamily(List<String> found) {
+        boolean isIpv6 = local.host().contains(":")
+                || !addressesOf(local.host()).isEmpty()
+                        && addressesOf(local.host()).stream().allMatch(own -> own.contains(":"));
+        List<String> alike = found.stream()
+                .filter(address -> address.contains(":") == isIpv6)
+                .toList();
+        return alike.isEmpty() ? found : alike;
     }
 
     private static boolean isName(String host) {

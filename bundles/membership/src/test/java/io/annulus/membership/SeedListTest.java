@@ -61,6 +61,16 @@ class SeedListTest {
     }
 
     @Test
+    void anInstanceWithTwoAddressFamiliesIsListedOnce() {
+        known.put("kv.example", List.of("10.0.0.1", "fd00:0:0:0:0:0:0:1"));
+        known.put("six.example", List.of("fd00:0:0:0:0:0:0:2"));
+
+        assertEquals(
+                List.of(LOCAL, new Endpoint("fd00:0:0:0:0:0:0:2", 7800)),
+                seeds("kv.example:7800", "six.example:7800").listInstances());
+    }
+
+    @Test
     void unknownNameIsSaidAndTriedAgainSoon() {
         SeedList seeds = seeds("kv.example:7800");
         seeds.round(1);
