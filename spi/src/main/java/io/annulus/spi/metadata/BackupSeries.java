@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What the ring knows of the cluster's backups. Every kind of restore or clone ends a series, so that retention spares the backups from before it.
+ * What the ring knows of the cluster's backups. Every kind of restore or clone, and an empty start, ends a series, so that retention spares the backups from before it.
  *
  * <p>The agreed value {@code backup} has a line for each component, after one with the time of the ring's last restore from snapshots. Format 9 ends with the
  * failure.

@@ -5,6 +5,7 @@ import io.annulus.api.cluster.NodeId;
 import io.annulus.api.ring.RingMember;
 import io.annulus.ring.placement.Layout;
 import io.annulus.ring.placement.Rebalance;
+import io.annulus.spi.metadata.BackupSeries;
 import io.annulus.spi.metadata.Disposables;
 import io.annulus.spi.metadata.Generation;
 import io.annulus.spi.metadata.Holders;
@@ -51,6 +52,8 @@ public record EmptyStart(List<RingMember> members, int graceSeconds, long millis
         for (KeyspaceSettings keyspace : RingKeyspaces.of(lost)) {
             values = new Generation(epoch, millis, Generation.Cause.TRUNCATED).addTo(values, keyspace.name());
         }
+        // Retention then spares the backups of the lost data.
+        values = BackupSeries.KEY.without(values);
         for (NodeId leaver : new Leavers(values).jobs().keySet()) {
             values = new Leavers(values).without(leaver);
         }
