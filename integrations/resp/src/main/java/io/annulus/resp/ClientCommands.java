@@ -7,6 +7,7 @@ import io.annulus.api.ReadOptions;
 import io.annulus.api.WriteOptions;
 import io.annulus.spi.resp.Reply;
 import io.annulus.support.limit.FailedLogins;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -48,7 +49,9 @@ final class ClientCommands {
     private static void logIn(ClientState client, byte[] name, byte[] password) {
         String address = client.remote.getHostAddress();
         FailedLogins failures = client.server.statistics().failedAddresses;
-        if (failures.blocks(address)) {
+        String credentials =
+                HexFormat.of().formatHex(name) + " " + HexFormat.of().formatHex(password);
+        if (!failures.allows(address, credentials)) {
             client.isEnding = true;
             throw new Refusal("NOAUTH " + FailedLogins.refusal(address));
         }
@@ -60,10 +63,11 @@ final class ClientCommands {
                 .authenticate(name, password);
         if (user.isEmpty()) {
             client.server.statistics().failedLogins.incrementAndGet();
-            failures.add(address);
+            failures.failed(address, credentials);
             client.isEnding |= ++client.failedLogins >= MOST_FAILED_LOGINS;
             throw new Refusal("WRONGPASS invalid username-password pair or user is disabled.");
         }
+        failures.succeeded(address, credentials);
         client.user = user;
     }
 

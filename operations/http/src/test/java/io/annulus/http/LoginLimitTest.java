@@ -65,7 +65,9 @@ class LoginLimitTest {
     void aRevokedPasswordFailsAtOnceAndDoesNotBlockItsSuccessor() {
         assertEquals(ALLOWED, logIn(SHARED, "secret"));
         valid = "new";
-        failTenTimes("secret");
+        for (int i = 0; i < 20; i++) {
+            assertEquals(UNAUTHENTICATED, logIn(SHARED, "secret"));
+        }
         assertEquals(ALLOWED, logIn(SHARED, "new"));
     }
 
@@ -83,9 +85,9 @@ class LoginLimitTest {
         assertEquals(ALLOWED, logIn(SHARED, "wrong"));
     }
 
-    private void failTenTimes(String password) {
+    private void failTenTimes(String prefix) {
         for (int i = 0; i < 10; i++) {
-            assertEquals(UNAUTHENTICATED, logIn(SHARED, password));
+            assertEquals(UNAUTHENTICATED, logIn(SHARED, prefix + i));
         }
     }
 

@@ -61,11 +61,26 @@ class AccessTest extends OnOneNode {
     void failedLoginsBarOnlyTheirAddress() throws IOException {
         int port = serveUsers();
         for (int i = 0; i < 10; i++) {
-            connect(port).expect("AUTH wrong -> -WRONGPASS");
+            connect(port).expect("AUTH wrong" + i + " -> -WRONGPASS");
         }
         connect(port).expect("AUTH " + WRITER + " -> -NOAUTH Too many");
         closing(new RawClient(new Socket("127.0.0.1", port, InetAddress.getByName("127.0.0.2"), 0)))
                 .expect("AUTH " + WRITER + " -> +OK");
+    }
+
+    @Test
+    void anOutdatedPasswordLocksNobodyOut() throws IOException {
+        int port = serveUsers();
+        for (int i = 0; i < 20; i++) {
+            connect(port).expect("AUTH outdated -> -WRONGPASS");
+        }
+        connect(port).expect("AUTH " + WRITER + " -> +OK");
+
+        for (int i = 0; i < 9; i++) {
+            connect(port).expect("AUTH guess" + i + " -> -WRONGPASS");
+        }
+        connect(port).expect("AUTH guess -> -NOAUTH Too many");
+        connect(port).expect("AUTH " + WRITER + " -> +OK");
     }
 
     @Test

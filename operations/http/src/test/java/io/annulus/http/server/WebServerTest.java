@@ -109,7 +109,7 @@ class WebServerTest {
         content.policy = new AccessPolicy.RoleRequired("karaf", "viewer");
         assertResponse(200, "annulus_serving", ask("GET /annulus/metrics", login("viewer:secret")));
         for (int i = 0; i < 10; i++) {
-            assertResponse(401, "Basic realm", ask("GET /annulus/", login("viewer:wrong")));
+            assertResponse(401, "Basic realm", ask("GET /annulus/", login("viewer:wrong" + i)));
         }
         assertResponse(429, "logins from 127.0.0.1 have failed", ask("GET /annulus/", login("viewer:wrong")));
         assertResponse(429, "Retry-after: 60", ask("GET /annulus/", login("admin:secret")));
