@@ -2,6 +2,7 @@ package io.annulus.lua;
 
 import io.annulus.spi.resp.ScriptEngine;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.luaj.vm2.LuaError;
 
 /** The limits of one run. Memory is never given back, because the JVM does not say what a script has dropped. */
@@ -16,15 +17,25 @@ final class Meter {
     private static final int MOST_VALUES = 8000;
     private static final int TICKS_PER_LOOK = 32;
 
+    /** The time between two looks counts as at most one such part, because more is likely a pause of the JVM. */
+    private static final int PARTS_OF_LIMIT = 4;
+
     private final ScriptEngine.Limits limits;
-    private final long deadlineNanos;
+    private final LongSupplier clock;
+    private long lookNanos;
+    private long spentNanos;
     private long bytes;
     private int ticks;
     private int libraryDepth;
 
     Meter(ScriptEngine.Limits limits) {
+        this(limits, System::nanoTime);
+    }
+
+    Meter(ScriptEngine.Limits limits, LongSupplier clock) {
         this.limits = limits;
-        deadlineNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(limits.millis());
+        this.clock = clock;
+        lookNanos = clock.getAsLong();
     }
 
     /** Precedes work that is at most linear in the script's memory. */
@@ -36,7 +47,11 @@ final class Meter {
 
     /** Precedes work that is too slow to repeat between two looks at the clock, such as parsing. */
     void checkTime() {
-        if (System.nanoTime() - deadlineNanos > 0) {
+        long limitNanos = TimeUnit.MILLISECONDS.toNanos(limits.millis());
+        long nowNanos = clock.getAsLong();
+        spentNanos += Math.min(nowNanos - lookNanos, limitNanos / PARTS_OF_LIMIT);
+        lookNanos = nowNanos;
+        if (spentNanos > limitNanos) {
             throw new Abort(
                     "The script ran for over " + limits.millis() + " ms; see script.timeout.millis in annulus.resp.");
         }
