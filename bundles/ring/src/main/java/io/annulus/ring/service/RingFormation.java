@@ -38,17 +38,13 @@ import io.annulus.spi.runtime.Sender;
 import io.annulus.spi.storage.CorruptDataException;
 import io.annulus.spi.storage.StorageEngine;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
@@ -66,17 +62,6 @@ public final class RingFormation {
             ring -> RingCodec.encode(ring.orElseThrow()));
     private static final int MAX_FOUNDERS_ASKED = 16;
 
-    /** Members that are told of a new ring, or asked for one, at a time. */
-    private static final int FANOUT = 4;
-
-    /** Whoever is refused by many at once asks each of them only so often. */
-    private static final long ASK_AGAIN_NANOS = 50_000_000L;
-
-    /** A ring of so many members takes 10 kB or more, so it is fetched from one node at a time. */
-    private static final int LARGE_MEMBERS = 100;
-
-    private static final long FETCH_NANOS = 250_000_000L;
-
     private final NodeSettings settings;
     private final Messenger messenger;
     private final Membership membership;
@@ -86,14 +71,13 @@ public final class RingFormation {
     private final RingFence fence;
     private final SupportedLevels levels;
     private final RingPeers peers;
+    private final RingRequests requests;
     private final List<Consumer<RingState>> listeners = new CopyOnWriteArrayList<>();
     private final List<Cancellable> cancellables = new ArrayList<>();
-    private final Map<Endpoint, Long> asked = new HashMap<>();
 
     private SystemValue<Optional<RingValue>> stored;
     private Optional<EvenRing> ring = Optional.empty();
     private Optional<RingValue> latest = Optional.empty();
-    private OptionalLong fetchedNanos = OptionalLong.empty();
     private long persistingEpoch;
     private boolean isEvaluationDue;
     private List<MemberView> judgedViews = List.of();
@@ -105,6 +89,12 @@ public final class RingFormation {
     private Supplier<Optional<String>> voting = Optional::empty;
 
     private Supplier<AgreedValues> founding = () -> AgreedValues.NONE;
+
+    private Consumer<RingValue> storedListener = value -> {};
+    private BiConsumer<Sender, RingValue> receivedListener = (from, value) -> {};
+
+    /** Why the node neither serves its ring nor shows it to others. */
+    private Optional<String> withheld = Optional.empty();
 
     private Cancellable timer = () -> {};
 
@@ -127,6 +117,7 @@ public final class RingFormation {
         this.founders = new FoundersCheck(settings.endpoint(), settings.founders());
         this.levels = new SupportedLevels(messenger, runtime.time(), config.supportedLevel());
         this.peers = new RingPeers(runtime, messenger, membership, settings.node());
+        this.requests = new RingRequests(peers, levels, settings.endpoint());
         this.directory = new DirectoryGuard(peers, storage, this::evaluate);
         this.fence = new RingFence(directory, peers);
     }
@@ -139,6 +130,7 @@ public final class RingFormation {
     public void start() {
         stored = KEY.open(directory.store());
         directory.start(stored.current().isPresent());
+        stored.current().ifPresent(storedListener);
         stored.current()
                 .map(EvenRing::new)
                 .ifPresentOrElse(this::use, () -> membership.announceRing(0, FoundersCheck.LOOKED));
@@ -159,8 +151,39 @@ public final class RingFormation {
         return state;
     }
 
+    /** A withheld ring counts as a conflict, so that the node neither changes it nor helps to found another. */
     public Standing standing() {
-        return state.standing();
+        return withheld.isPresent() ? Standing.CONFLICT : state.standing();
+    }
+
+    /** Sets who sees the stored ring before it is used. */
+    public void onStored(Consumer<RingValue> listener) {
+        storedListener = listener;
+    }
+
+    /** Sets who sees each received ring, also one of another cluster. */
+    public void onReceived(BiConsumer<Sender, RingValue> listener) {
+        receivedListener = listener;
+    }
+
+    /** Makes this node look like one without a ring, and serve nothing, until {@link #release}. */
+    public void withhold(String why) {
+        boolean wasShown = withheld.isEmpty();
+        withheld = Optional.of(why);
+        ring.filter(any -> wasShown).ifPresent(this::announce);
+        ring.ifPresent(this::publishStanding);
+    }
+
+    public void release() {
+        withheld = Optional.empty();
+        announce(ring.orElseThrow());
+        evaluate();
+        spreadWord();
+    }
+
+    /** Asks a node for its ring, whatever the epochs are. */
+    public void askForAny(Endpoint node) {
+        messenger.send(node, levels.request(0));
     }
 
     public Cancellable listen(Consumer<RingState> listener) {
@@ -173,14 +196,9 @@ public final class RingFormation {
     }
 
     public void askFor(Endpoint node) {
-        boolean isLarge = ring.map(used -> used.members().size()).orElse(0) >= LARGE_MEMBERS;
-        long now = peers.now();
-        if (isLarge
-                && (persistingEpoch > 0 || fetchedNanos.isPresent() && now - fetchedNanos.getAsLong() < FETCH_NANOS)) {
-            return;
+        if (requests.beginFetch(ring.map(used -> used.members().size()).orElse(0), persistingEpoch > 0)) {
+            compareWith(node);
         }
-        fetchedNanos = OptionalLong.of(now);
-        compareWith(node);
     }
 
     Cancellable foundWith(Supplier<AgreedValues> values) {
@@ -199,12 +217,7 @@ public final class RingFormation {
 
     /** Tells a node this node's epoch. Whichever of the two has the older ring gets the other's. */
     public void compareWith(Endpoint node) {
-        long now = peers.now();
-        Long last = asked.get(node);
-        if (!node.equals(settings.endpoint()) && (last == null || now - last >= ASK_AGAIN_NANOS)) {
-            asked.put(node, now);
-            messenger.send(node, levels.request(epoch()));
-        }
+        requests.ask(node, withheld.isPresent() ? 0 : epoch());
     }
 
     private void tick() {
@@ -223,27 +236,17 @@ public final class RingFormation {
     /** Those with another ring of the same epoch may be of another cluster. */
     private void askRivals() {
         long own = ring.orElseThrow().hash();
-        someMembers(view ->
+        requests.someMembers(view ->
                         view.member().ringEpoch() == epoch() && view.member().ringHash() != own)
                 .forEach(rival -> messenger.send(rival, levels.request(epoch() - 1)));
     }
 
     /** Some of those that are heard to have a later ring; without any ring, the founders as well. */
     private Set<Endpoint> endpointsToAsk() {
-        Set<Endpoint> chosen = someMembers(
+        Set<Endpoint> chosen = requests.someMembers(
                 view -> view.status() != MemberStatus.DOWN && view.member().ringEpoch() > epoch());
         if (ring.isEmpty()) {
             settings.founders().stream().limit(MAX_FOUNDERS_ASKED).forEach(chosen::add);
-        }
-        return chosen;
-    }
-
-    private Set<Endpoint> someMembers(Predicate<MemberView> fits) {
-        List<MemberView> views = membership.members().stream().filter(fits).toList();
-        Set<Endpoint> chosen = new LinkedHashSet<>();
-        for (int i = 0; i < FANOUT && !views.isEmpty(); i++) {
-            MemberView view = views.get(peers.runtime().random().nextInt(views.size()));
-            chosen.add(view.member().endpoint());
         }
         return chosen;
     }
@@ -256,6 +259,7 @@ public final class RingFormation {
             } else {
                 receive(from, sent);
             }
+            receivedListener.accept(from, sent.value());
             return;
         }
         RingRequest request = (RingRequest) message;
@@ -282,9 +286,11 @@ public final class RingFormation {
         ring.filter(used -> fence.refusal(used.value()).isPresent()).ifPresent(this::publishStanding);
     }
 
-    /** Sends a node the ring in use, unless a restore has discarded it. */
+    /** Sends a node the ring in use, unless it is withheld or a restore has discarded it. */
     public void tell(Endpoint node) {
-        ring.flatMap(known -> fence.toSend(known.value())).ifPresent(sent -> messenger.send(node, sent.toReply()));
+        ring.filter(any -> withheld.isEmpty())
+                .flatMap(known -> fence.toSend(known.value()))
+                .ifPresent(sent -> messenger.send(node, sent.toReply()));
     }
 
     /** One gossip message can bring news of every founder, and each evaluation of them is linear in their number. */
@@ -393,9 +399,8 @@ public final class RingFormation {
         ring = Optional.of(next);
         fence.use(next.value());
         foreign.forgetRivals();
-        asked.clear();
-        fetchedNanos = OptionalLong.empty();
-        membership.announceRing(next.epoch(), fence.hashToAnnounce(next));
+        requests.reset();
+        announce(next);
         membership.noteSoleMember(next.members().stream().allMatch(peers::isSelf));
         if (membership instanceof RingFollower follower) {
             follower.follow(next);
@@ -404,9 +409,18 @@ public final class RingFormation {
         spreadWord();
     }
 
+    private void announce(EvenRing used) {
+        if (withheld.isPresent()) {
+            membership.announceRing(0, FoundersCheck.LOOKED);
+        } else {
+            membership.announceRing(used.epoch(), fence.hashToAnnounce(used));
+        }
+    }
+
     /** Gossip tells of the new epoch as well; this is quicker. Whoever has an older ring asks back. */
     private void spreadWord() {
-        someMembers(view -> view.status() == MemberStatus.UP && view.member().ringEpoch() < epoch())
+        requests.someMembers(view ->
+                        view.status() == MemberStatus.UP && view.member().ringEpoch() < epoch())
                 .forEach(this::compareWith);
     }
 
@@ -440,7 +454,11 @@ public final class RingFormation {
 
     private void publishStanding(EvenRing used) {
         judgedViews = membership.members();
-        Optional<String> refusal = fence.refusal(used.value());
+        if (withheld.isPresent() && state.ring().isEmpty()) {
+            publish(new RingState(Optional.empty(), Standing.FORMING, withheld.get()));
+            return;
+        }
+        Optional<String> refusal = withheld.or(() -> fence.refusal(used.value()));
         if (refusal.isPresent()) {
             publish(new RingState(Optional.of(used), Standing.CONFLICT, refusal.get()));
             return;

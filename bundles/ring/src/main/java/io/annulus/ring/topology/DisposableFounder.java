@@ -164,9 +164,7 @@ final class DisposableFounder {
         if (listed.stream()
                 .filter(answers::containsKey)
                 .noneMatch(address -> answers.get(address).from().node().equals(peers.self()))) {
-            return Optional.of("Waiting for the seeds to list this node ("
-                    + peers.messenger().local()
-                    + "). They must list every running instance, also one that is not ready.");
+            return Optional.of(ListedInstances.awaitingSelf(peers));
         }
         List<Endpoint> silent = known.keySet().stream()
                 .filter(address -> !answers.containsKey(address)

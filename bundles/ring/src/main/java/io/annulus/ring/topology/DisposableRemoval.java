@@ -136,7 +136,14 @@ public final class DisposableRemoval {
     }
 
     private boolean isUrgent(EvenRing ring, RingMember member) {
-        return !ring.members().contains(member) || peers.isReachable(member) || DisposalSteps.hasLeave(ring.value());
+        return !ring.members().contains(member) || peers.isReachable(member) || holdsUpStop(ring);
+    }
+
+    /** If only leavers would remain, the absent node is the one that they must hand over to. */
+    private boolean holdsUpStop(EvenRing ring) {
+        return DisposalSteps.hasLeave(ring.value())
+                && ring.value().last().members().stream()
+                        .anyMatch(member -> member.weight() > 0 && peers.isPresent(member));
     }
 
     private void tidy(EvenRing ring) {

@@ -42,6 +42,7 @@ public final class DisposableSelf {
     private final MembershipRecord record;
     private final DisposableConfig config;
     private final DisposableFounder founder;
+    private final RivalRings rivals;
     private final CompletableFuture<Boolean> handedOver = new CompletableFuture<>();
     private List<Cancellable> reporting = List.of();
     private Cancellable timer = () -> {};
@@ -67,11 +68,15 @@ public final class DisposableSelf {
         this.record = new MembershipRecord(peers.self(), storage);
         this.config = config;
         founder = new DisposableFounder(formation, config);
+        rivals = new RivalRings(formation);
     }
 
     /** Call it before the formation starts. */
     public void start() {
         founder.start();
+        if (config.isOn()) {
+            rivals.start();
+        }
         reporting = List.of(
                 peers.runtime().problems().add(() -> problems),
                 peers.runtime()
@@ -82,6 +87,7 @@ public final class DisposableSelf {
 
     public void close() {
         founder.close();
+        rivals.close();
         reporting.forEach(Cancellable::cancel);
         timer.cancel();
         handedOver.complete(false);
@@ -94,6 +100,7 @@ public final class DisposableSelf {
 
     /** Call it once a second. */
     public void tick() {
+        formation.ring().filter(any -> config.isOn()).ifPresent(rivals::round);
         if (isStopping) {
             return;
         }
@@ -113,8 +120,8 @@ public final class DisposableSelf {
         latest.filter(any -> !latest.equals(notice) && ring.value().ended().isEmpty())
                 .ifPresent(LOG::warn);
         notice = latest;
-        Optional<String> trouble = formation
-                .foreignWarning()
+        Optional<String> trouble = rivals.obstacle()
+                .or(formation::foreignWarning)
                 .or(() -> founder.obstacle()
                         .map(why -> "No member of the ring is running. The cluster starts empty unless one returns. "
                                 + why));
@@ -145,7 +152,7 @@ public final class DisposableSelf {
                                 || !new Disposables(ring.get().agreed()).include(storeId()))) {
             LOG.info("This node is outside the ring and has nothing left to hand over.");
             handedOver.complete(true);
-        } else if (!mayPropose(ring.get())) {
+        } else if (!mayPropose(ring.get()) && !rivals.isAsking()) {
             giveUp("it cannot change the ring. " + formation.state().explanation());
         } else if (isAlone(ring.get())) {
             giveUp("it is the last member. The cluster's data exists only in its data directory.");
@@ -155,7 +162,7 @@ public final class DisposableSelf {
                             + " s have passed. Check kv:jobs on another member, and raise disposable.stop.seconds if the data needs longer.");
         } else {
             timer = peers.after(STOP_LOOK_MILLIS, () -> look(startNanos));
-            leave(ring.get());
+            ring.filter(this::mayPropose).ifPresent(this::leave);
         }
     }
 
@@ -225,13 +232,10 @@ public final class DisposableSelf {
         return DisposalSteps.named(ring.value()).anyMatch(member -> member.storeId() == storeId());
     }
 
-    /** The last owner stays for the nodes that still need its vote to leave, and for those that are about to join. */
+    /** The last owner stays for the nodes that still need its vote to leave, and for those that are about to join or may return. */
     private boolean isAlone(EvenRing ring) {
         return DisposalSteps.named(ring.value()).noneMatch(this::isOtherOwner)
-                && new Disposables(ring.agreed())
-                        .all().stream()
-                                .noneMatch(other ->
-                                        other.storeId() != storeId() && peers.isPresent(other.node(), other.storeId()));
+                && new Disposables(ring.agreed()).all().stream().allMatch(entry -> entry.storeId() == storeId());
     }
 
     private boolean isOtherOwner(RingMember member) {

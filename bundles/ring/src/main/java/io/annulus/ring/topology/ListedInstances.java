@@ -9,6 +9,7 @@ import io.annulus.spi.text.EscapedLog;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -24,31 +25,50 @@ final class ListedInstances {
     /** The addresses of the hosts of the last call. */
     private final Map<String, List<String>> resolved = new HashMap<>();
 
+    private List<Endpoint> listed = List.of();
+
     ListedInstances(RingPeers peers) {
         this.peers = peers;
     }
 
     /** Whether this node is listed, and every listed instance uses a ring. A call begins the lookups that the next one needs. */
     boolean allUse(EvenRing ring) {
-        List<Endpoint> listed = peers.listInstances();
         List<Endpoint> users = peers.running()
                 .filter(node -> node.ringHash() == ring.hash())
                 .map(Member::endpoint)
                 .toList();
-        List<String> hosts = users.stream()
-                .filter(user -> !listed.contains(user))
+        lookUp(users);
+        return lists(peers.messenger().local()) && otherThan(users).isEmpty();
+    }
+
+    /** Takes the last answers for the seeds and for the hosts of some nodes, and begins the lookups that the next call needs. */
+    void lookUp(List<Endpoint> nodes) {
+        listed = peers.listInstances();
+        List<String> hosts = nodes.stream()
+                .filter(node -> !listed.contains(node))
                 .map(Endpoint::host)
                 .toList();
         resolved.keySet().retainAll(hosts);
-        hosts.forEach(this::lookUp);
-        return addressesOf(peers.messenger().local()).anyMatch(listed::contains)
-                && users.stream()
-                        .flatMap(this::addressesOf)
-                        .collect(Collectors.toSet())
-                        .containsAll(listed);
+        hosts.forEach(this::resolve);
     }
 
-    private void lookUp(String host) {
+    boolean lists(Endpoint node) {
+        return addressesOf(node).anyMatch(listed::contains);
+    }
+
+    /** The listed addresses that belong to none of some nodes. */
+    List<Endpoint> otherThan(List<Endpoint> nodes) {
+        Set<Endpoint> addresses = nodes.stream().flatMap(this::addressesOf).collect(Collectors.toSet());
+        return listed.stream().filter(address -> !addresses.contains(address)).toList();
+    }
+
+    /** The explanation of a node that the seeds do not list. */
+    static String awaitingSelf(RingPeers peers) {
+        return "Waiting for the seeds to list this node (" + peers.messenger().local()
+                + "). They must list every running instance, also one that is not ready.";
+    }
+
+    private void resolve(String host) {
         peers.runtime()
                 .names()
                 .resolve(

@@ -1,0 +1,210 @@
+package io.annulus.ring.topology;
+
+import io.annulus.api.cluster.Endpoint;
+import io.annulus.api.cluster.Member;
+import io.annulus.api.cluster.MemberStatus;
+import io.annulus.api.cluster.MemberView;
+import io.annulus.api.ring.RingMember;
+import io.annulus.ring.service.RingFormation;
+import io.annulus.ring.state.DisposalSteps;
+import io.annulus.ring.state.EvenRing;
+import io.annulus.ring.state.RingPeers;
+import io.annulus.ring.state.RingValue;
+import io.annulus.spi.metadata.Disposables;
+import io.annulus.spi.runtime.Cancellable;
+import io.annulus.spi.runtime.Sender;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Leaves one ring behind the seeds of disposable nodes. A restarted node withholds its ring until it has asked the listed instances, and a node
+ * that meets a ring with precedence withholds its own for good. See "One name, one ring" in docs/design/disposable.md. Owned by the event loop.
+ */
+final class RivalRings {
+    private enum State {
+        /** The node has restarted, and does not know yet whether another ring has taken the place of its own. */
+        ASKING,
+        SERVING,
+        STOOD_DOWN
+    }
+
+    /** The instances get so long to answer, and gossip to find them. */
+    private static final int QUIET_ROUNDS = 3;
+
+    private static final int MOST_ASKED = 16;
+    private static final int MOST_NAMED = 5;
+    private static final String ASKING = "This node has restarted, and asks the seeds whether its ring was succeeded.";
+
+    /** Every node of two rings must come to the same result. */
+    private static final Comparator<RingValue> PRECEDENCE = Comparator.comparing(RivalRings::hasLastingOwner)
+            .thenComparing(ring -> ring.history().emptyStart().orElse(Instant.EPOCH))
+            .thenComparingLong(RingValue::origin);
+
+    private final RingPeers peers;
+    private final RingFormation formation;
+    private final ListedInstances instances;
+
+    /** The directories whose ring has arrived while this node was asking, and has decided nothing. */
+    private final Set<Long> heard = new HashSet<>();
+
+    private Cancellable listening = () -> {};
+    private State state = State.SERVING;
+    private Optional<String> obstacle = Optional.empty();
+    private boolean wasListed;
+
+    /** Since this node was first listed, or no longer. */
+    private int rounds;
+
+    RivalRings(RingFormation formation) {
+        this.peers = formation.peers();
+        this.formation = formation;
+        instances = new ListedInstances(peers);
+    }
+
+    /** Call it on a disposable node, before the formation starts. */
+    void start() {
+        formation.onStored(stored -> {
+            if (!hasLastingOwner(stored)) {
+                state = State.ASKING;
+                listening = peers.membership().listen(this::onMember);
+                formation.withhold(ASKING);
+            }
+        });
+        formation.onReceived(this::onRing);
+    }
+
+    void close() {
+        listening.cancel();
+    }
+
+    boolean isAsking() {
+        return state == State.ASKING;
+    }
+
+    /** Present while the node serves nothing and may need an operator. */
+    Optional<String> obstacle() {
+        return obstacle;
+    }
+
+    /** Call it once a second. */
+    void round(EvenRing ring) {
+        if (state == State.STOOD_DOWN || state == State.SERVING && hasLastingOwner(ring.value())) {
+            return;
+        }
+        List<Endpoint> strangers = peers.running()
+                .filter(node -> mayOwnAnother(node, ring) && !heard.contains(node.storeId()))
+                .map(Member::endpoint)
+                .toList();
+        if (state == State.ASKING) {
+            ask(ring, strangers);
+        } else if (!strangers.isEmpty()) {
+            instances.lookUp(strangers);
+            strangers.stream().filter(instances::lists).limit(MOST_ASKED).forEach(formation::askForAny);
+        }
+    }
+
+    private boolean mayOwnAnother(Member node, EvenRing ring) {
+        return node.weight() > 0
+                && node.ringEpoch() > 0
+                && node.ringHash() != ring.hash()
+                && !node.node().equals(peers.self())
+                && !new Disposables(ring.agreed()).include(node.storeId());
+    }
+
+    /** The ring's own members are not awaited, or a cluster could not restart without one of them. */
+    private void ask(EvenRing ring, List<Endpoint> strangers) {
+        List<Endpoint> known = Stream.concat(
+                        peers.running().map(Member::endpoint),
+                        DisposalSteps.named(ring.value()).map(RingMember::endpoint))
+                .toList();
+        instances.lookUp(known);
+        List<Endpoint> awaited = Stream.concat(
+                        instances.otherThan(known).stream(), strangers.stream().filter(instances::lists))
+                .toList();
+        Stream.concat(
+                        awaited.stream(),
+                        instances.otherThan(List.of(peers.messenger().local())).stream())
+                .distinct()
+                .limit(MOST_ASKED)
+                .forEach(formation::askForAny);
+        boolean isListed = instances.lists(peers.messenger().local());
+        rounds = isListed == wasListed ? rounds + 1 : 1;
+        wasListed = isListed;
+        if (rounds < QUIET_ROUNDS) {
+            return;
+        }
+        if (!isListed) {
+            withhold(ListedInstances.awaitingSelf(peers));
+        } else if (awaited.isEmpty()) {
+            serve();
+        } else {
+            withhold(
+                    "Waiting for " + awaited.stream().limit(MOST_NAMED).toList()
+                            + ", which may hold a later ring. Start them, fix the network, or remove them from the seeds' DNS name.");
+        }
+    }
+
+    private void onMember(MemberView view) {
+        Member node = view.member();
+        if (state == State.ASKING
+                && view.status() == MemberStatus.UP
+                && formation
+                        .ring()
+                        .filter(ring -> node.ringHash() == ring.hash() && owns(ring.value(), node.storeId()))
+                        .isPresent()) {
+            serve();
+        }
+    }
+
+    /** Only a node that serves sends its ring. */
+    private void onRing(Sender from, RingValue theirs) {
+        Optional<RingValue> own = formation.latest();
+        if (state == State.STOOD_DOWN || own.isEmpty()) {
+            return;
+        }
+        if (!owns(theirs, from.storeId())) {
+            if (state == State.ASKING) {
+                heard.add(from.storeId());
+            }
+        } else if (!theirs.isForeignTo(own.get())) {
+            serve();
+        } else if (instances.lists(from.endpoint())
+                && (state == State.ASKING
+                        || !hasLastingOwner(own.get()) && PRECEDENCE.compare(theirs, own.get()) > 0)) {
+            state = State.STOOD_DOWN;
+            withhold("Another ring serves behind the same seeds, with " + from.node() + " at " + from.endpoint()
+                    + ". This node belongs to a ring that it has replaced, so it serves nothing and keeps its data."
+                    + " Start it on an empty data directory to join. To go back to its data instead, stop the other"
+                    + " ring, and restart the nodes of this one.");
+        }
+    }
+
+    private void serve() {
+        if (state == State.ASKING) {
+            state = State.SERVING;
+            obstacle = Optional.empty();
+            heard.clear();
+            listening.cancel();
+            formation.release();
+        }
+    }
+
+    private void withhold(String why) {
+        obstacle = Optional.of(why);
+        formation.withhold(why);
+    }
+
+    private static boolean owns(RingValue ring, long storeId) {
+        return DisposalSteps.owners(ring).anyMatch(owner -> owner.storeId() == storeId);
+    }
+
+    private static boolean hasLastingOwner(RingValue ring) {
+        Disposables disposables = new Disposables(ring.agreed());
+        return !DisposalSteps.owners(ring).allMatch(owner -> disposables.include(owner.storeId()));
+    }
+}
