@@ -170,6 +170,11 @@ public final class GossipMembership implements Membership, Presence, RingFollowe
     }
 
     @Override
+    public List<Endpoint> listKnownInstances() {
+        return seeds.listKnownInstances();
+    }
+
+    @Override
     public void distrust(Set<Endpoint> addresses) {
         distrusted = addresses;
     }

@@ -87,17 +87,21 @@ final class SeedList {
 
     /** See {@link io.annulus.spi.ring.RingFollower#listInstances}. */
     List<Endpoint> listInstances() {
+        List<Endpoint> listed = listKnownInstances();
+        return written.stream().anyMatch(seed -> instancesOf(seed).isEmpty()) ? List.of() : listed;
+    }
+
+    /** See {@link io.annulus.spi.ring.RingFollower#listKnownInstances}. */
+    List<Endpoint> listKnownInstances() {
         listsInstances = true;
         hosts.forEach(this::lookUp);
-        List<Endpoint> listed = new ArrayList<>();
-        for (Endpoint seed : written) {
-            List<String> found = isName(seed.host()) ? ofOneFamily(addressesOf(seed.host())) : List.of(seed.host());
-            if (found.isEmpty()) {
-                return List.of();
-            }
-            found.forEach(address -> listed.add(new Endpoint(address, seed.port())));
-        }
-        return listed;
+        return written.stream()
+                .flatMap(seed -> instancesOf(seed).stream().map(address -> new Endpoint(address, seed.port())))
+                .toList();
+    }
+
+    private List<String> instancesOf(Endpoint seed) {
+        return isName(seed.host()) ? ofOneFamily(addressesOf(seed.host())) : List.of(seed.host());
     }
 
     /** A dual-stack name has two addresses for each instance, and a node listens on one. */

@@ -71,6 +71,15 @@ class SeedListTest {
     }
 
     @Test
+    void theKnownInstancesAreListedBesideAnUnknownName() {
+        known.put("a.example", List.of("10.0.0.1"));
+        SeedList seeds = seeds("a.example:7800", "b.example:7800");
+
+        assertEquals(List.of(), seeds.listInstances());
+        assertEquals(List.of(LOCAL), seeds.listKnownInstances());
+    }
+
+    @Test
     void unknownNameIsSaidAndTriedAgainSoon() {
         SeedList seeds = seeds("kv.example:7800");
         seeds.round(1);

@@ -20,6 +20,9 @@ public interface RingFollower {
      */
     List<Endpoint> listInstances();
 
+    /** As {@link #listInstances}, but an unknown name lists no instance, and hides no other. */
+    List<Endpoint> listKnownInstances();
+
     /** Replaces the addresses that may be those of another cluster, of which this one is a clone. */
     void distrust(Set<Endpoint> addresses);
 

@@ -96,6 +96,7 @@ public final class RingFormation {
     /** Why the node neither serves its ring nor shows it to others. */
     private Optional<String> withheld = Optional.empty();
 
+    private long withheldMark;
     private Cancellable timer = () -> {};
 
     /** Written by the loop, read by any thread that takes a snapshot. */
@@ -166,11 +167,12 @@ public final class RingFormation {
         receivedListener = listener;
     }
 
-    /** Makes this node look like one without a ring, and serve nothing, until {@link #release}. */
-    public void withhold(String why) {
-        boolean wasShown = withheld.isEmpty();
+    /** Makes this node serve nothing until {@link #release}. It gossips epoch 0, with a mark in the place of the hash. */
+    public void withhold(String why, long mark) {
+        boolean isNews = withheld.isEmpty() || mark != withheldMark;
         withheld = Optional.of(why);
-        ring.filter(any -> wasShown).ifPresent(this::announce);
+        withheldMark = mark;
+        ring.filter(any -> isNews).ifPresent(this::announce);
         ring.ifPresent(this::publishStanding);
     }
 
@@ -288,9 +290,13 @@ public final class RingFormation {
 
     /** Sends a node the ring in use, unless it is withheld or a restore has discarded it. */
     public void tell(Endpoint node) {
-        ring.filter(any -> withheld.isEmpty())
-                .flatMap(known -> fence.toSend(known.value()))
-                .ifPresent(sent -> messenger.send(node, sent.toReply()));
+        if (withheld.isEmpty()) {
+            tellEvenIfWithheld(node);
+        }
+    }
+
+    public void tellEvenIfWithheld(Endpoint node) {
+        ring.flatMap(known -> fence.toSend(known.value())).ifPresent(sent -> messenger.send(node, sent.toReply()));
     }
 
     /** One gossip message can bring news of every founder, and each evaluation of them is linear in their number. */
@@ -411,7 +417,7 @@ public final class RingFormation {
 
     private void announce(EvenRing used) {
         if (withheld.isPresent()) {
-            membership.announceRing(0, FoundersCheck.LOOKED);
+            membership.announceRing(0, withheldMark);
         } else {
             membership.announceRing(used.epoch(), fence.hashToAnnounce(used));
         }

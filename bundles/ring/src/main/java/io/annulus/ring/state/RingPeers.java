@@ -56,6 +56,11 @@ public record RingPeers(NodeRuntime runtime, Messenger messenger, Membership mem
         return membership instanceof RingFollower follower ? follower.listInstances() : List.of();
     }
 
+    /** See {@link RingFollower#listKnownInstances}. */
+    public List<Endpoint> listKnownInstances() {
+        return membership instanceof RingFollower follower ? follower.listKnownInstances() : List.of();
+    }
+
     /** The voters on the successor of a ring, at their current addresses. */
     public Electorate voters(RingValue ring) {
         return new Electorate(

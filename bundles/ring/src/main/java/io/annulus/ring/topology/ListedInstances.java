@@ -37,13 +37,17 @@ final class ListedInstances {
                 .filter(node -> node.ringHash() == ring.hash())
                 .map(Member::endpoint)
                 .toList();
-        lookUp(users);
+        lookUp(peers.listInstances(), users);
         return lists(peers.messenger().local()) && otherThan(users).isEmpty();
     }
 
-    /** Takes the last answers for the seeds and for the hosts of some nodes, and begins the lookups that the next call needs. */
+    /** Takes the last answers for the known seeds and for the hosts of some nodes, and begins the lookups that the next call needs. */
     void lookUp(List<Endpoint> nodes) {
-        listed = peers.listInstances();
+        lookUp(peers.listKnownInstances(), nodes);
+    }
+
+    private void lookUp(List<Endpoint> instances, List<Endpoint> nodes) {
+        listed = instances;
         List<String> hosts = nodes.stream()
                 .filter(node -> !listed.contains(node))
                 .map(Endpoint::host)

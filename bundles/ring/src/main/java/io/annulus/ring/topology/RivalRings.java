@@ -33,16 +33,19 @@ final class RivalRings {
         STOOD_DOWN
     }
 
-    /** The instances get so long to answer, and gossip to find them. */
+    /** The rounds in which the instances must answer, or appear in gossip. */
     private static final int QUIET_ROUNDS = 3;
+
+    /** Above the other hashes that have a meaning in gossip. */
+    private static final long STOOD_DOWN_MARK = 3;
 
     private static final int MOST_ASKED = 16;
     private static final int MOST_NAMED = 5;
-    private static final String ASKING = "This node has restarted, and asks the seeds whether its ring was succeeded.";
+    private static final String ASKING = "This node has restarted, and asks the seeds whether its ring was replaced.";
 
     /** Every node of two rings must come to the same result. */
     private static final Comparator<RingValue> PRECEDENCE = Comparator.comparing(RivalRings::hasLastingOwner)
-            .thenComparing(ring -> ring.history().emptyStart().orElse(Instant.EPOCH))
+            .thenComparing(RivalRings::startOf)
             .thenComparingLong(RingValue::origin);
 
     private final RingPeers peers;
@@ -57,7 +60,10 @@ final class RivalRings {
     private Optional<String> obstacle = Optional.empty();
     private boolean wasListed;
 
-    /** Since this node was first listed, or no longer. */
+    /** What the node gossips while it asks. It rises with the ring's precedence. */
+    private long mark;
+
+    /** The rounds since {@link #wasListed} changed. */
     private int rounds;
 
     RivalRings(RingFormation formation) {
@@ -71,8 +77,9 @@ final class RivalRings {
         formation.onStored(stored -> {
             if (!hasLastingOwner(stored)) {
                 state = State.ASKING;
+                mark = STOOD_DOWN_MARK + 1 + startOf(stored).toEpochMilli();
                 listening = peers.membership().listen(this::onMember);
-                formation.withhold(ASKING);
+                formation.withhold(ASKING, mark);
             }
         });
         formation.onReceived(this::onRing);
@@ -108,10 +115,13 @@ final class RivalRings {
         }
     }
 
+    /** A node that has not loaded its ring yet gossips the hash 0. */
     private boolean mayOwnAnother(Member node, EvenRing ring) {
-        return node.weight() > 0
-                && node.ringEpoch() > 0
-                && node.ringHash() != ring.hash()
+        boolean hasOther = node.ringEpoch() > 0
+                ? node.ringHash() != ring.hash()
+                : state == State.ASKING && (node.ringHash() == 0 || node.ringHash() > mark);
+        return hasOther
+                && node.weight() > 0
                 && !node.node().equals(peers.self())
                 && !new Disposables(ring.agreed()).include(node.storeId());
     }
@@ -143,9 +153,8 @@ final class RivalRings {
         } else if (awaited.isEmpty()) {
             serve();
         } else {
-            withhold(
-                    "Waiting for " + awaited.stream().limit(MOST_NAMED).toList()
-                            + ", which may hold a later ring. Start them, fix the network, or remove them from the seeds' DNS name.");
+            withhold("Waiting for " + awaited.stream().limit(MOST_NAMED).toList()
+                    + ", which may hold a later ring. Start them, fix the network, or remove them from the seeds.");
         }
     }
 
@@ -161,7 +170,6 @@ final class RivalRings {
         }
     }
 
-    /** Only a node that serves sends its ring. */
     private void onRing(Sender from, RingValue theirs) {
         Optional<RingValue> own = formation.latest();
         if (state == State.STOOD_DOWN || own.isEmpty()) {
@@ -173,14 +181,27 @@ final class RivalRings {
             }
         } else if (!theirs.isForeignTo(own.get())) {
             serve();
-        } else if (instances.lists(from.endpoint())
-                && (state == State.ASKING
-                        || !hasLastingOwner(own.get()) && PRECEDENCE.compare(theirs, own.get()) > 0)) {
+        } else if (!hasLastingOwner(own.get())) {
+            meet(from, theirs, own.get());
+        }
+    }
+
+    /** Which ring happens to serve does not count, because after a reboot a stale member may be the first to start. */
+    private void meet(Sender from, RingValue theirs, RingValue own) {
+        if (state == State.SERVING) {
+            instances.lookUp(List.of(from.endpoint()));
+        }
+        if (!instances.lists(from.endpoint())) {
+            return;
+        }
+        if (PRECEDENCE.compare(theirs, own) > 0) {
             state = State.STOOD_DOWN;
             withhold("Another ring serves behind the same seeds, with " + from.node() + " at " + from.endpoint()
-                    + ". This node belongs to a ring that it has replaced, so it serves nothing and keeps its data."
+                    + ". It has replaced this node's ring, so this node serves nothing and keeps its data."
                     + " Start it on an empty data directory to join. To go back to its data instead, stop the other"
                     + " ring, and restart the nodes of this one.");
+        } else if (state == State.ASKING) {
+            formation.tellEvenIfWithheld(from.endpoint());
         }
     }
 
@@ -196,7 +217,11 @@ final class RivalRings {
 
     private void withhold(String why) {
         obstacle = Optional.of(why);
-        formation.withhold(why);
+        formation.withhold(why, state == State.STOOD_DOWN ? STOOD_DOWN_MARK : mark);
+    }
+
+    private static Instant startOf(RingValue ring) {
+        return ring.history().emptyStart().orElse(Instant.EPOCH);
     }
 
     private static boolean owns(RingValue ring, long storeId) {

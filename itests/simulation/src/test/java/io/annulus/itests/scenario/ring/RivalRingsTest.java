@@ -55,16 +55,32 @@ class RivalRingsTest {
     }
 
     @Test
-    void theRingThatServesWinsOverALaterOneThatReturns() {
+    void afterARebootTheLaterRingServesAlthoughTheEarlierStartsFirst() {
+        replaceAll();
+        shutDown(NEW);
+        app.dns.answer(asker -> ring.machines(ring.all().boxed().toList()));
+        restart(OLD);
+        assertNeverServe(OLD, 5);
+
+        restart(NEW);
+
+        assertNeverServe(OLD, 20);
+        OLD.forEach(this::assertStandsDown);
+        assertEquals("new", ring.get(4, "price"));
+    }
+
+    @Test
+    void theLaterRingWaitsUntilAnEarlierOneThatServesHasStoodDown() {
         replaceAll();
         shutDown(NEW);
         resume(OLD);
 
         restart(NEW);
 
-        assertNeverServe(NEW, 20);
-        NEW.forEach(this::assertStandsDown);
-        assertEquals("old", ring.get(1, "price"));
+        ring.until("the later ring", () -> NEW.stream().anyMatch(ring::serves));
+        OLD.forEach(this::assertStandsDown);
+        ring.until("its readiness", () -> NEW.stream().allMatch(app::isReady));
+        assertEquals("new", ring.get(4, "price"));
     }
 
     @Test
