@@ -80,7 +80,7 @@ public class BundleUpdateProof {
 
     private static final List<String> BESIDE = List.of(
             "repair", "backup", "regions", "shell", "http", "jcache", "watch", "health", "dump", "json", "demo", "resp",
-            "camel");
+            "camel", "maps");
 
     private final List<ChildProcess> peers = new ArrayList<>();
     private final Map<ClassLoader, String> loaders = new WeakHashMap<>();
