@@ -1022,7 +1022,8 @@
       <id>quick</id>
       <properties>
         <skipITs>true</skipITs>
-        <annulus.simulation.runs>20</annulus.simulation.runs>
+        <annulus.simulation.runs>4</annulus.simulation.runs>
+        <annulus.general.runs>2</annulus.general.runs>
         <excludedGroups>slow,thorough</excludedGroups>
       </properties>
     </profile>

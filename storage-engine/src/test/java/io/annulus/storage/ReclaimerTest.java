@@ -37,6 +37,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -45,6 +46,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Fills a disk with many times its reserve, and frees it. The flush age never comes, so each {@link #age} is one second. */
+@Tag("slow")
 class ReclaimerTest extends EngineFixture {
     private static final int RESERVE = 64 << 10;
     private static final int ROOM = 6 * RESERVE;

@@ -16,11 +16,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Each kind of fault alone: that it strikes, that something is to be seen of it, and that nothing is after the end. */
+@Tag("slow")
 class FaultEffectsTest {
 
     private static final Duration INTERVAL = Duration.ofMillis(50);

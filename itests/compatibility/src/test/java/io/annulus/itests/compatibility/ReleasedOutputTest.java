@@ -31,10 +31,12 @@ import org.apache.felix.hc.api.HealthCheck;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a running node shows to scripts and monitoring still includes everything that the release showed. */
+@Tag("slow")
 class ReleasedOutputTest {
 
     private static final Pattern LABEL = Pattern.compile("(\\w+)=\"");

@@ -45,12 +45,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Claims that an earlier release has left under {@code lease/NAME}. */
+@Tag("slow")
 class LeaseSweepTest {
     private static final Duration LEASE = Duration.ofSeconds(4);
     private static final Duration OLD_LEASE = Duration.ofSeconds(60);

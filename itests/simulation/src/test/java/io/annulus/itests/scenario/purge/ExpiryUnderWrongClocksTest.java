@@ -28,12 +28,14 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A value lives for an hour, and nodes start with clocks that are two hours off. */
+@Tag("slow")
 class ExpiryUnderWrongClocksTest {
 
     private static final long HOUR = 3_600_000;

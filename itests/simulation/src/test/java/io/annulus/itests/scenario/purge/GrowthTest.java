@@ -11,9 +11,11 @@ import io.annulus.itests.scale.RecordGrowth;
 import io.annulus.replication.TombstoneConfig;
 import io.annulus.rig.sim.SimulatedRing;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Records do not grow with the other keys that a node writes. */
+@Tag("slow")
 class GrowthTest {
     private static final long SEED = Long.getLong("annulus.seed", 1);
 

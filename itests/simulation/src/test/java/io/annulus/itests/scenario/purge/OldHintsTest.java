@@ -17,11 +17,13 @@ import io.annulus.rig.sim.TestData;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A purge does not wait for a member that owns nothing of a key, even though that member may hold a hint. */
+@Tag("slow")
 class OldHintsTest {
     private static final long SEED = Long.getLong("annulus.seed", 1);
     private static final TombstoneConfig PERIODS = new TombstoneConfig(60_000, 12_000, 30_000);

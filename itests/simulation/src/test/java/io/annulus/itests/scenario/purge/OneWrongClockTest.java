@@ -13,12 +13,14 @@ import io.annulus.rig.sim.TestData;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A value that only one node has is deleted by its context, and one of the two writes comes from a wrong clock. */
+@Tag("slow")
 class OneWrongClockTest {
     private static final TombstoneConfig PERIODS = new TombstoneConfig(60_000, 6_000, 30_000);
     private static final WriteOptions ALONE = WriteOptions.acks(1).withSloppy(true);

@@ -22,11 +22,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Repair from the journal of changed keys, on whole nodes. Anti-entropy is off unless a test needs it. */
+@Tag("slow")
 class JournalRepairTest {
     private static final long SEED = Long.getLong("annulus.seed", 1);
     private static final byte[] KEY = key(1);

@@ -15,11 +15,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Instances are replaced by others on empty disks, without any command. */
+@Tag("slow")
 class RolloutTest {
 
     private static final int REPLACEMENTS = 3 * Integer.getInteger("annulus.rollouts", 1);
