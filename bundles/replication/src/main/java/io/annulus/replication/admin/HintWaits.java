@@ -66,18 +66,26 @@ public record HintWaits(NodeContext node, ClusterViews views, ClusterReports rep
             Failures.start(
                     done,
                     () -> reports.ask(ANSWER_MILLIS, answers -> {
-                        Set<NodeId> hiding = node.hintHolders();
-                        hiding.removeAll(answers.keySet());
+                        Set<NodeId> hiding = acknowledgers();
+                        // Reads skip a node that is marked down, even if it has just replied.
+                        hiding.removeIf(other -> answers.containsKey(other) && !node.isDown(other));
                         answers.values().forEach(report -> hiding.addAll(OwnReport.ownersOfHints(report, ageMillis)));
                         judge(writes, hiding, answers.keySet());
                     }));
+        }
+
+        /** A joining node acknowledges writes too, so it counts even while it is down. */
+        private Set<NodeId> acknowledgers() {
+            Set<NodeId> nodes = node.hintHolders();
+            node.ring().presentAndFutureMembers().forEach(member -> nodes.add(member.node()));
+            return nodes;
         }
 
         private void judge(int writes, Set<NodeId> hiding, Set<NodeId> answered) {
             Predicate<NodeId> isDown = other -> !answered.contains(other) && node.isDown(other);
             if (hiding.size() < writes) {
                 done.onResult(Set.of());
-            } else if (node.hintHolders().containsAll(hiding) && hiding.stream().allMatch(isDown)) {
+            } else if (acknowledgers().containsAll(hiding) && hiding.stream().allMatch(isDown)) {
                 done.onResult(hiding);
             } else {
                 endOrRepeat(hiding, answered.size(), () -> askForStandIns(writes));
