@@ -1,9 +1,13 @@
 package io.annulus.storage.disk;
 
+import io.annulus.spi.text.EscapedLog;
 import io.annulus.storage.StorageOpenException;
 import net.openhft.chronicle.bytes.Bytes;
+import net.openhft.chronicle.core.Jvm;
 import net.openhft.chronicle.core.io.BackgroundResourceReleaser;
+import net.openhft.chronicle.core.onoes.ExceptionHandler;
 import net.openhft.posix.PosixAPI;
+import org.slf4j.Logger;
 
 /** Prepares the private copy of Chronicle, which takes its settings from the resource {@code library.properties}. Thread-safe. */
 final class ChronicleRuntime {
@@ -21,6 +25,8 @@ final class ChronicleRuntime {
     static synchronized void prepare() {
         // The native library for system calls is not shipped. Files are synced through channels.
         PosixAPI.useNoOpPosixApi();
+        // Chronicle's messages contain paths. Its reports of calls that took a millisecond are of no use to an operator.
+        Jvm.setExceptionHandlers(escaped(Logger::error), escaped(Logger::warn), null, null);
         BackgroundResourceReleaser.releasePendingResources();
         Bytes.allocateElasticOnHeap().append(1).releaseLast();
     }
@@ -28,6 +34,10 @@ final class ChronicleRuntime {
     /** Releases what closed queues still hold mapped. */
     static void releaseMappings() {
         BackgroundResourceReleaser.releasePendingResources();
+    }
+
+    private static ExceptionHandler escaped(ExceptionHandler handler) {
+        return (logger, message, cause) -> handler.on(EscapedLog.of(Logger.class, logger), message, cause);
     }
 
     private static void requireOpen(String packageName) {
