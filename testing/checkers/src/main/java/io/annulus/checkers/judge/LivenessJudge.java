@@ -45,7 +45,7 @@ public final class LivenessJudge implements Judge {
         for (Operation operation : history.operations()) {
             Optional<String> fault = Optional.empty();
             if (operation.startNanos() >= peace) {
-                fault = faultInPeace(operation).filter(any -> !waitedForEarlierWrite(history, operation));
+                fault = faultInPeace(operation);
             } else if (longEnough && !wasStruck(history, operation)) {
                 fault = faultBefore(operation, peace);
             }
@@ -74,25 +74,6 @@ public final class LivenessJudge implements Judge {
                 ? Optional.empty()
                 : Optional.of(named(operation) + " started after the last fault and took " + took + " ns; the limit is "
                         + boundNanos + " ns");
-    }
-
-    /** A node runs the writes of a key in order, so one that lost a message to the last fault holds up those with a shorter timeout. */
-    private static boolean waitedForEarlierWrite(History history, Operation operation) {
-        return operation.function().isWrite()
-                && operation
-                        .answer()
-                        .filter(answer -> answer.error().startsWith("OverloadedException"))
-                        .isPresent()
-                && history.operations().stream()
-                        .anyMatch(earlier -> earlier.function().isWrite()
-                                && earlier.key().equals(operation.key())
-                                && earlier.invocation()
-                                        .node()
-                                        .equals(operation.invocation().node())
-                                && earlier.startNanos() < history.setting().peaceNanos()
-                                && earlier.answer()
-                                        .filter(answer -> answer.nanos() > operation.endNanos())
-                                        .isPresent());
     }
 
     /** An atomic read is refused in a range in doubt until an operator accepts the loss. Only there do unadmitted answers count. */

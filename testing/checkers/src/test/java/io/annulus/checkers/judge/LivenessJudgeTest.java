@@ -10,25 +10,6 @@ class LivenessJudgeTest {
 
     static final Duration BOUND = Duration.ofNanos(100);
 
-    static Stream<Case> waitingWrites() {
-        return Stream.of(
-                Case.good("refused behind a write from before peace", Mode.SIBLINGS, """
-                        peace 1000
-                        c1 put k v1 at=n1 900..1050 info
-                        c2 put k v2 at=n1 1000..1040 fail OverloadedException
-                        """),
-                Case.bad(
-                        "refused beside such a write on another node",
-                        Mode.SIBLINGS,
-                        """
-                        peace 1000
-                        c1 put k v1 at=n2 900..1050 info
-                        c2 put k v2 at=n1 1000..1040 fail OverloadedException
-                        """,
-                        "ended with FAIL: OverloadedException",
-                        1));
-    }
-
     static Stream<Case> cases() {
         return Stream.of(
                 Case.good("slow and failed while there are faults", Mode.SIBLINGS, """
@@ -99,7 +80,7 @@ class LivenessJudgeTest {
     }
 
     @ParameterizedTest
-    @MethodSource({"cases", "waitingWrites"})
+    @MethodSource("cases")
     void findsWhatIsWrongAndNothingElse(Case written) {
         written.check(new LivenessJudge(BOUND));
     }

@@ -26,8 +26,8 @@ public abstract class InFlightOperation {
     /** Repeats the unanswered requests to a node that has restarted, if a caller still waits. */
     public void resendTo(NodeId restarted) {}
 
-    /** Turns to other nodes if it waits for one that is now marked down. */
-    public void memberDown() {}
+    /** Turns to other nodes if it waits for one that is now marked down, or has skipped one that has returned. */
+    public void reachabilityChanged() {}
 
     /** Whether it is registered. */
     protected final boolean isUnderway() {

@@ -104,9 +104,9 @@ public final class InFlightOperations {
         snapshot().forEach(operation -> operation.resendTo(restarted));
     }
 
-    /** Notifies all operations that a node is marked down. */
-    public void memberDown() {
-        snapshot().forEach(InFlightOperation::memberDown);
+    /** Notifies all operations that a node is marked down, or has returned. */
+    public void reachabilityChanged() {
+        snapshot().forEach(InFlightOperation::reachabilityChanged);
     }
 
     void abandonAll() {

@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 /**
  * Has waiting requests sent again to a node that has restarted, or was marked down. Requests are lost around a restart: they go to the old process or the
  * old address, or arrive before the new process takes writes. Only such nodes get a request twice, so that a node that is merely slow
- * gets no extra load. Operations are also told when a node is marked down.
+ * gets no extra load. Operations are also told when a node is marked down or returns.
  */
 final class Restarts {
 
@@ -57,7 +57,7 @@ final class Restarts {
             absent.accept(view);
         }
         if (isDown) {
-            node.inFlight().memberDown();
+            node.inFlight().reachabilityChanged();
         } else if (hasReturned) {
             node.loop().schedule(0, () -> resend(member.node(), 0));
         }
@@ -71,6 +71,7 @@ final class Restarts {
             return;
         }
         node.inFlight().resendTo(restarted);
+        node.inFlight().reachabilityChanged();
         if (earlier + 1 < RESENDS) {
             node.loop().schedule(PAUSE.nanos(earlier), () -> resend(restarted, earlier + 1));
         }

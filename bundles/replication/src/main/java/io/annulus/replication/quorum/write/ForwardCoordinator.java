@@ -201,7 +201,7 @@ final class ForwardCoordinator extends InFlightOperation {
 
     /** An update holds up the key's other writes, so it does not wait out its timeout for an owner that has failed. */
     @Override
-    public void memberDown() {
+    public void reachabilityChanged() {
         if (command.intent().isUpdate() && state == State.ASKING && isAskedDown()) {
             node.after(FAREWELL_MILLIS, () -> {
                 if (isAskedDown()) {

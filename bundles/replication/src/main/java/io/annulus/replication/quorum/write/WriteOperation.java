@@ -182,9 +182,9 @@ final class WriteOperation extends InFlightOperation {
     }
 
     @Override
-    public void memberDown() {
+    public void reachabilityChanged() {
         if (state == WriteState.AWAITING_QUORUM && isRunning() && round.quorum().verdict() == Verdict.PENDING) {
-            round.withoutUnreachable(command, keyspace.isSynced(), this::canBeAsked)
+            round.withReachable(command, keyspace.isSynced(), this::canBeAsked)
                     .ifPresent(this::begin);
         }
     }

@@ -63,8 +63,16 @@ final class WriteRound {
         return next(placement, command, synced, reachable, true);
     }
 
-    /** The next round under the same ring, if an awaited replica is no longer reachable and a stand-in can take its place. */
-    Optional<WriteRound> withoutUnreachable(PutCommand command, boolean synced, Predicate<RingMember> reachable) {
+    /**
+     * The next round under the same ring, if a stand-in can replace an awaited replica that is no longer reachable, or if a write without
+     * stand-ins can ask an owner that has returned.
+     */
+    Optional<WriteRound> withReachable(PutCommand command, boolean synced, Predicate<RingMember> reachable) {
+        boolean hasReturned = anyTarget(i ->
+                !targets.get(i).reachable() && reachable.test(targets.get(i).member()));
+        if (hasReturned && !anyTarget(i -> targets.get(i).hintFor().isPresent())) {
+            return Optional.of(under(placement, command, synced, reachable));
+        }
         if (!anyTarget(
                 i -> quorum.isAwaited(i) && !reachable.test(targets.get(i).member()))) {
             return Optional.empty();

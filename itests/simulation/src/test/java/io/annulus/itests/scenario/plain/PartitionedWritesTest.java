@@ -3,14 +3,19 @@ package io.annulus.itests.scenario.plain;
 import static io.annulus.rig.sim.TestData.bytes;
 import static io.annulus.rig.sim.TestData.texts;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.annulus.api.Context;
 import io.annulus.api.ReadResult;
 import io.annulus.api.WriteOptions;
+import io.annulus.api.WriteResult;
 import io.annulus.rig.sim.SimulatedRing;
 import io.annulus.spi.ring.FeatureLevel;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -85,5 +90,23 @@ class PartitionedWritesTest {
         assertEquals(
                 1,
                 ring.nodes().put(1, KEY, "new", WriteOptions.acks(1)).receipt().fallbacks());
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3})
+    void aPutThatWaitsForASilentOwnerAsksTheOneThatReturns(long seed) {
+        PlainRing ring = PlainRing.of(3, seed);
+        SimulatedRing nodes = ring.nodes();
+        ring.kill(List.of(3));
+        nodes.node(2).pause(Duration.ofMinutes(1));
+        CompletableFuture<WriteResult> put = nodes.keyspace(1)
+                .put(bytes("key"), bytes("value"), WriteOptions.acks(2).withContext(Context.NONE).withTimeoutMillis(10_000))
+                .toCompletableFuture();
+        nodes.seconds(1);
+        assertFalse(put.isDone());
+
+        nodes.node(3).restart();
+
+        assertEquals(2, nodes.await(put).receipt().received());
     }
 }
