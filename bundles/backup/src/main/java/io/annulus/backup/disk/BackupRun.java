@@ -175,7 +175,7 @@ final class BackupRun {
         }
     }
 
-    private List<ExportTask> tasksOf(String name) throws IOException, InterruptedException {
+    private List<ExportTask> tasksOf(String name) throws InterruptedException {
         KeyspaceExport known = exports.get(name);
         Generation generation = node.generation(name);
         if (known == null || !known.isWhole() && known.generation() != generation.epoch()) {
@@ -188,7 +188,7 @@ final class BackupRun {
     }
 
     /** Returns false if the generation has ended meanwhile. */
-    private boolean begin(String name, Generation generation) throws IOException, InterruptedException {
+    private boolean begin(String name, Generation generation) throws InterruptedException {
         try {
             Keyspace keyspace = node.keyspace(name, SliceExport.CONSUMER, idle);
             BackupSource source = keyspace.records().backupSource();

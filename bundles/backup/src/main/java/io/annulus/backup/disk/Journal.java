@@ -1,6 +1,7 @@
 package io.annulus.backup.disk;
 
 import io.annulus.internal.file.PrivateFiles;
+import io.annulus.spi.text.EscapedLog;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -13,10 +14,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.zip.CRC32;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The file {@code PROGRESS} of an unfinished backup, from which a later attempt takes the finished slices. It is not synced, because a lost line only
- * repeats work. For that, a slice counts only after the line with its keyspace's history.
+ * repeats work. For that, a slice counts only after the line with its keyspace's history. A failed append ends the file and not the backup, because some
+ * file systems cannot append.
  *
  * <pre>
  *   purges KEYSPACE GENERATION HISTORY CRC    before the first task of a keyspace
@@ -26,11 +30,13 @@ import java.util.zip.CRC32;
 final class Journal {
     static final String FILE = "PROGRESS";
 
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(Journal.class));
     private static final int MOST_BYTES = 64 << 20;
 
     private final Path file;
     private final Map<String, History> histories = new HashMap<>();
     private final Map<String, ExportTask.Earlier> slices = new HashMap<>();
+    private boolean hasEnded;
 
     /** @param continued the folders of the earlier attempts */
     Journal(Path folder, List<Path> continued) throws IOException {
@@ -41,14 +47,14 @@ final class Journal {
     }
 
     /** Notes the history before a keyspace's export, and returns it with that of any earlier attempt. */
-    History begin(String keyspace, long generation, History now) throws IOException {
+    History begin(String keyspace, long generation, History now) {
         String id = keyspace + " " + generation;
         History first = histories.merge(id, now, History::until);
         append("purges " + id + " " + first.text());
         return first;
     }
 
-    void add(String taskId, Slice slice) throws IOException {
+    void add(String taskId, Slice slice) {
         append("slice " + taskId + " " + slice.text());
     }
 
@@ -57,12 +63,23 @@ final class Journal {
         return Optional.ofNullable(slices.get(taskId));
     }
 
-    private void append(String line) throws IOException {
-        PrivateFiles.write(
-                file,
-                (sealed(line) + "\n").getBytes(StandardCharsets.US_ASCII),
-                StandardOpenOption.CREATE,
-                StandardOpenOption.APPEND);
+    private void append(String line) {
+        if (hasEnded) {
+            return;
+        }
+        try {
+            PrivateFiles.write(
+                    file,
+                    (sealed(line) + "\n").getBytes(StandardCharsets.US_ASCII),
+                    StandardOpenOption.CREATE,
+                    StandardOpenOption.APPEND);
+        } catch (IOException e) {
+            hasEnded = true;
+            LOG.warn(
+                    "The file system refused an append to {}. The backup continues, but repeats its work if it is interrupted. Cause: {}",
+                    file,
+                    BackupDirectory.reason(e));
+        }
     }
 
     private void read(Path folder) throws IOException {

@@ -1,11 +1,13 @@
 package io.annulus.backup.disk;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -45,5 +47,24 @@ class JournalTest {
         assertEquals(
                 isIntact,
                 new Journal(second, List.of(first)).earlier("k 1 0 0 false").isPresent());
+    }
+
+    /** As on an rclone mount, the file exists and cannot be appended to. */
+    @Test
+    void aFailedAppendEndsTheJournalButNotTheBackup() throws IOException {
+        History history = History.parse("1 1 0 10 40 7");
+        Slice slice = Slice.parse("k", 0, "1 1 00 5 7");
+        Journal interrupted = new Journal(first, List.of());
+        interrupted.begin("k", 1, history);
+        interrupted.add("k 1 0 0 false", slice);
+        Path obstacle = Files.createDirectory(second.resolve(Journal.FILE));
+        Journal journal = new Journal(second, List.of(first));
+
+        assertEquals(history.text(), journal.begin("k", 1, history).text());
+        assertEquals(slice, journal.earlier("k 1 0 0 false").orElseThrow().slice());
+
+        Files.delete(obstacle);
+        journal.add("k 1 0 0 false", slice);
+        assertFalse(Files.exists(obstacle));
     }
 }
