@@ -36,6 +36,53 @@ spec:
     matchLabels:
       app.kubernetes.io/name: annulus
 ---
+# Makes an update wait while any member is down. With Parallel, the controller waits only for the pods that it has updated.
+# All namespaces share this policy and its binding. Do not delete them: an API server may ignore their successors until it restarts.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: annulus-updates
+  labels:
+    app.kubernetes.io/component: policy
+spec:
+  paramKind: {apiVersion: apps/v1, kind: StatefulSet}
+  # The defaults are written out, because a server-side apply would otherwise conflict with an earlier client-side one.
+  matchConstraints:
+    matchPolicy: Equivalent
+    namespaceSelector: {}
+    resourceRules:
+      - {apiGroups: [""], apiVersions: [v1], resources: [pods], operations: [DELETE], scope: Namespaced}
+    objectSelector:
+      matchLabels:
+        app.kubernetes.io/name: annulus
+  matchConditions:
+    # kubectl and the garbage collector set this option, and the StatefulSet controller does not.
+    - name: by-controller
+      expression: "!has(request.options.propagationPolicy)"
+    - name: ready
+      expression: >-
+        !has(oldObject.metadata.deletionTimestamp) && oldObject.status.phase == 'Running'
+        && oldObject.status.?conditions.orValue([]).exists(c, c.type == 'Ready' && c.status == 'True')
+    - name: not-scaled-away
+      expression: >-
+        oldObject.metadata.?ownerReferences.orValue([]).exists(owner, owner.uid == params.metadata.uid)
+        && int(oldObject.metadata.labels['apps.kubernetes.io/pod-index']) < params.spec.replicas
+  validations:
+    - expression: params.status.replicas == params.spec.replicas && params.status.availableReplicas == params.spec.replicas
+      message: The pod was not stopped, because not all members have been ready for minReadySeconds. The update continues when they have.
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: annulus-updates
+  labels:
+    app.kubernetes.io/component: policy
+spec:
+  policyName: annulus-updates
+  # The StatefulSet in the pod's namespace.
+  paramRef: {name: annulus, parameterNotFoundAction: Allow}
+  validationActions: [Deny]
+---
 # One StatefulSet spans all zones. Several would roll at the same time, because a disruption budget does not limit rollouts.
 apiVersion: apps/v1
 kind: StatefulSet
@@ -46,6 +93,7 @@ metadata:
 spec:
   serviceName: annulus
   # There is no "replicas", because applying it again would stop the members that were added since.
+  # No pod is ready without a quorum, so OrderedReady would never start the second one.
   podManagementPolicy: Parallel
   # Time for the other nodes to find a restarted one, before an update stops the next.
   minReadySeconds: 60
