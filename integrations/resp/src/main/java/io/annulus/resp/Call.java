@@ -64,7 +64,7 @@ final class Call {
     /** Stops the work of an attempt that has already failed, and of a read whose client is gone. */
     synchronized void checkWanted() {
         if (isEnded || client.isGone && !job.access().writes()) {
-            throw new Refusal("NOTAPPLIED Nobody waits for the reply.");
+            throw Refusal.tryAgain("Nobody waits for the reply.");
         }
     }
 

@@ -67,7 +67,7 @@ final class Connection {
             return ((SocketChannel) key.channel()).read(scratch.clear()) < 0 ? Need.CLOSE : Need.EVENT;
         }
         boolean owedNothing = !holdsMemory();
-        pipeline.answer();
+        pipeline.answer(isReadable || hasUnqueuedInput());
         if (pipeline.isSkipping()) {
             skip(scratch);
         }
@@ -105,9 +105,14 @@ final class Connection {
     private void skip(ByteBuffer scratch) throws IOException {
         isReadable = true;
         receive(scratch);
-        if (pipeline.isEmpty() && unparsed.isEmpty() && parser.isBetweenCommands() && client.transaction.bytes() == 0) {
+        if (pipeline.isEmpty() && !hasUnqueuedInput()) {
             pipeline.caughtUp();
         }
+    }
+
+    /** Whether it has read commands, or a part of one, that are not in the pipeline yet. */
+    private boolean hasUnqueuedInput() {
+        return !unparsed.isEmpty() || !parser.isBetweenCommands() || client.transaction.bytes() > 0;
     }
 
     private void read(ByteBuffer scratch) throws IOException {

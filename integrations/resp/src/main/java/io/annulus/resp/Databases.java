@@ -19,7 +19,7 @@ final class Databases {
     }
 
     Store open(String name) {
-        return find(name).map(Opened::store).orElseThrow(() -> new Refusal("NOTAPPLIED " + missing(name)));
+        return find(name).map(Opened::store).orElseThrow(() -> Refusal.tryAgain(missing(name)));
     }
 
     Optional<Census> census(String name) {

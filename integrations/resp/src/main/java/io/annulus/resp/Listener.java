@@ -214,9 +214,9 @@ final class Listener {
                         channel,
                         "DENIED Only the node's user may connect without a password. Set users.file in annulus.resp.");
             } else if (isEnding()) {
-                refuse(channel, "NOTAPPLIED This node is draining. Connect to another node.");
+                refuse(channel, "TRYAGAIN This node is draining. Connect to another node.");
             } else if (server.sentinel().turnsClientsAway()) {
-                refuse(channel, "NOTAPPLIED This node cannot reach the keys of database 0. Connect to another node.");
+                refuse(channel, "TRYAGAIN This node cannot reach the keys of database 0. Connect to another node.");
             } else if (connections.size() >= server.config().maxConnections()) {
                 overloaded("The Redis port refused a client at its limit of " + connections.size()
                         + " connections. Use smaller pools, or see max.connections in annulus.resp.");

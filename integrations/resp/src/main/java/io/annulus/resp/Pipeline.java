@@ -77,6 +77,10 @@ final class Pipeline {
         final List<Slot> followers = new ArrayList<>();
         State state = State.WAITING;
         int blockers;
+
+        /** Whether it has failed, and the commands behind it run nevertheless. */
+        boolean hasFailedAlone;
+
         long windowBytes;
         long replyBytes = LEAST_BYTES;
         Reply reply;
@@ -148,11 +152,15 @@ final class Pipeline {
         return !isEmpty() && slots.getFirst().state == State.DONE;
     }
 
-    /** Moves finished replies to the output. */
-    void answer() throws IOException {
+    /**
+     * Moves finished replies to the output.
+     *
+     * @param hasMoreInput whether the client has sent commands that are not here yet
+     */
+    void answer(boolean hasMoreInput) throws IOException {
         while (hasAnswer()) {
             Slot slot = slots.getFirst();
-            if (!write(slot)) {
+            if (!write(slot, hasMoreInput)) {
                 return;
             }
             slots.removeFirst();
@@ -168,14 +176,25 @@ final class Pipeline {
     }
 
     /** Returns false while a spooled reply has more, which follows piece by piece as the client takes it. */
-    private boolean write(Slot slot) throws IOException {
+    private boolean write(Slot slot, boolean hasMoreInput) throws IOException {
         if (slot.isPart) {
             parts.add(slot.reply);
             return true;
         }
-        Replies.write(parts.finish(slot.reply), client.protocol, output::add);
+        Reply reply = parts.finish(slot.reply);
+        if (slot.hasFailedAlone && (hasMoreInput || mayWriteBehindFirst())) {
+            // If go-redis retries the first reply of a pipeline, it sends all of its commands again.
+            reply = Refusal.withoutRetry(reply);
+        }
+        Replies.write(reply, client.protocol, output::add);
         slot.reply = Replies.NOTHING;
         return slot.rest.isEmpty() || output.isEmpty() && !slot.rest.get().readTo(output::add);
+    }
+
+    /** A full pipeline leaves further commands unread. */
+    private boolean mayWriteBehindFirst() {
+        return slots.size() >= MOST_COMMANDS
+                || slots.stream().skip(1).anyMatch(slot -> slot.job.access().writes());
     }
 
     /** Starts the commands whose turn has come, as far as there is memory. Returns false if only other connections can free it. */
@@ -240,8 +259,7 @@ final class Pipeline {
         slot.state = State.RUNNING;
         running++;
         CompletionStage<Reply> result = isSkipping && slot.job.access().usesKeyspace()
-                ? failedFuture(
-                        new Refusal("NOTAPPLIED An earlier write of this ordered pipeline failed. Retry from there."))
+                ? failedFuture(Refusal.tryAgain("An earlier write of this ordered pipeline failed. Retry from there."))
                 : call.start();
         result.whenComplete(
                 (reply, failure) -> listener.execute(() -> ended(slot, call, reply, Refusal.causeOf(failure))));
@@ -262,7 +280,7 @@ final class Pipeline {
         slot.rest = call.rest();
         slot.replyBytes = Math.min(reserved, needed);
         account.adjust(slot.replyBytes - reserved);
-        slot.reply = failure == null ? reply : failed(slot.job, Refusal.of(failure));
+        slot.reply = failure == null ? reply : failed(slot, Refusal.of(failure));
         if (Replies.isError(slot.reply) && !slot.isPart) {
             client.server.statistics().errors.incrementAndGet();
         }
@@ -273,9 +291,11 @@ final class Pipeline {
         client.server.statistics().commands.addAndGet(slot.isPart ? 0 : 1);
     }
 
-    private Reply failed(Job job, Refusal refusal) {
+    private Reply failed(Slot slot, Refusal refusal) {
+        Job job = slot.job;
         refusal.listedAs(job.name()).ifPresent(client.server.statistics()::countRefused);
         isSkipping |= isOrdered() && job.access().writes() && refusal.isFault();
+        slot.hasFailedAlone = !isSkipping;
         return Reply.error(refusal.getMessage());
     }
 }

@@ -18,6 +18,7 @@ final class Refusal extends RuntimeException {
     private static final long serialVersionUID = 1L;
     private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(Refusal.class));
     private static final String REFUSED = "REFUSED ";
+    private static final String TRY_AGAIN = "TRYAGAIN ";
 
     /** The name for the doctor's list, or empty for that of the running command. */
     private final String subject;
@@ -38,6 +39,20 @@ final class Refusal extends RuntimeException {
     /** Nothing was applied, and a retry will fail too. */
     static Refusal refused(String reason) {
         return new Refusal(REFUSED + reason);
+    }
+
+    /** Nothing was applied, and nothing will be. go-redis retries this code without asking the application. */
+    static Refusal tryAgain(String reason) {
+        return new Refusal(TRY_AGAIN + reason);
+    }
+
+    /** The same reply, but with a code that no client retries in place of {@code TRYAGAIN}. */
+    static Reply withoutRetry(Reply reply) {
+        return reply instanceof Reply.Line line
+                        && line.type() == '-'
+                        && line.text().startsWith(TRY_AGAIN)
+                ? Reply.error("NOTAPPLIED " + line.text().substring(TRY_AGAIN.length()))
+                : reply;
     }
 
     static Refusal unsupported(String name, String reason) {
@@ -64,8 +79,9 @@ final class Refusal extends RuntimeException {
         }
         if (failure instanceof AnnulusException known) {
             return Optional.of(
-                    new Refusal((known.effect() == AnnulusException.Effect.NOT_APPLIED ? "NOTAPPLIED " : "UNKNOWN ")
-                            + known.getMessage()));
+                    known.effect() == AnnulusException.Effect.NOT_APPLIED
+                            ? tryAgain(known.getMessage())
+                            : new Refusal("UNKNOWN " + known.getMessage()));
         }
         return Optional.empty();
     }
@@ -81,7 +97,7 @@ final class Refusal extends RuntimeException {
 
     /** Whether the cluster failed to run a valid command. */
     boolean isFault() {
-        return getMessage().startsWith("NOTAPPLIED ") || getMessage().startsWith("UNKNOWN ");
+        return getMessage().startsWith(TRY_AGAIN) || getMessage().startsWith("UNKNOWN ");
     }
 
     boolean isRefused() {

@@ -59,7 +59,7 @@ final class Scripts implements AutoCloseable {
             return CompletableFuture.supplyAsync(task, threads);
         } catch (RejectedExecutionException e) {
             return failedFuture(
-                    new Refusal("NOTAPPLIED The port is closing, or " + MOST_WAITING + " scripts are waiting. Retry."));
+                    Refusal.tryAgain("The port is closing, or " + MOST_WAITING + " scripts are waiting. Retry."));
         }
     }
 

@@ -55,7 +55,7 @@ final class Sentinel {
 
     private void offerNode() {
         if (!offersNode()) {
-            throw new Refusal("NOTAPPLIED This node cannot reach the keys of database 0. Ask another node.");
+            throw Refusal.tryAgain("This node cannot reach the keys of database 0. Ask another node.");
         }
     }
 

@@ -89,7 +89,7 @@ final class Store {
             CompletionStage<T> result = lanes.remove()
                     .thenCompose(free -> System.nanoTime() - deadlineNanos < 0
                             ? call(operation)
-                            : failedFuture(new Refusal("NOTAPPLIED The command timed out behind other scans. Retry.")));
+                            : failedFuture(Refusal.tryAgain("The command timed out behind other scans. Retry.")));
             lanes.add(result.handle((value, failure) -> true));
             return result;
         }

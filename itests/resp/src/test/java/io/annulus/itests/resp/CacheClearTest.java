@@ -59,8 +59,8 @@ class CacheClearTest extends OnOneNode {
                 ? real.get()
                 : failedFuture(new UnavailableException("down", Receipt.none(2))));
         String delete = "DEL " + String.join(" ", keys("failing", 600));
-        client.expect(delete + " -> -UNKNOWN Some", "SET flag 1 -> -NOTAPPLIED An earlier");
-        client.expect(delete + " -> -NOTAPPLIED down");
+        client.expect(delete + " -> -UNKNOWN Some", "SET flag 1 -> -TRYAGAIN An earlier");
+        client.expect(delete + " -> -TRYAGAIN down");
     }
 
     private static List<String> keys(String prefix, int count) {

@@ -224,7 +224,7 @@ class CommandsTest extends OnOneNode {
                 "PING -> [pong, ]",
                 "UNSUBSCRIBE -> [unsubscribe, +switch-master, :0]");
         connect(serve(Map.of("sentinel.address", "localhost:7"))).expect(ask + "[localhost, 7]");
-        connect(serve(Map.of("databases", "none"))).expect(ask + "-NOTAPPLIED", "SENTINEL masters -> []");
+        connect(serve(Map.of("databases", "none"))).expect("SENTINEL masters -> []", ask + "-TRYAGAIN");
     }
 
     @Test
@@ -257,7 +257,7 @@ class CommandsTest extends OnOneNode {
     @Test
     void aMissingKeyspaceIsAProblemUntilItIsCreated() throws IOException {
         RawClient early = connect(serve(Map.of("databases", "later")));
-        early.expect("GET a -> -NOTAPPLIED");
+        early.expect("GET a -> -TRYAGAIN");
         assertEquals("resp", server.problems().get(0).kind());
         node.annulus().createKeyspace("later", Map.of()).toCompletableFuture().join();
         early.expect("GET a -> $-1");

@@ -145,7 +145,7 @@ class FaultsProof {
                 default -> value = Long.parseLong(Objects.requireNonNullElse(jedis.get(key), "0"));
             }
         } catch (JedisDataException | JedisConnectionException e) {
-            boolean isNotApplied = e.getMessage().startsWith("NOTAPPLIED");
+            boolean isNotApplied = e.getMessage().startsWith("TRYAGAIN");
             assertTrue(
                     isNotApplied
                             || e instanceof JedisConnectionException

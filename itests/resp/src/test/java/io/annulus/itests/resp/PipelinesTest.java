@@ -127,7 +127,7 @@ class PipelinesTest extends OnOneNode {
         RawClient client = intercepted((method, real) -> calls.incrementAndGet() == 2
                 ? failedFuture(new UnavailableException("down", Receipt.none(2)))
                 : real.get());
-        client.expect("SET before 1 -> +OK", "SET data 1 -> -NOTAPPLIED down", "SET flag 1 -> -NOTAPPLIED An earlier");
+        client.expect("SET before 1 -> +OK", "SET data 1 -> -TRYAGAIN down", "SET flag 1 -> -TRYAGAIN An earlier");
         client.expect("MGET before data flag -> [1, $-1, $-1]");
     }
 
@@ -171,7 +171,7 @@ class PipelinesTest extends OnOneNode {
                         (method, real) -> calls.incrementAndGet() <= 2
                                 ? real.get()
                                 : failedFuture(new UnavailableException("down", Receipt.none(2))))
-                .expect("SET d1 1 -> +OK", "DEL d1 d2 -> -UNKNOWN Some", "DEL d1 d2 -> -NOTAPPLIED down");
+                .expect("SET d1 1 -> +OK", "DEL d1 d2 -> -UNKNOWN Some", "DEL d1 d2 -> -TRYAGAIN down");
     }
 
     @Test
@@ -234,7 +234,7 @@ class PipelinesTest extends OnOneNode {
         node.annulus().drain(5000).toCompletableFuture().join();
         try {
             assertThrows(EOFException.class, idle::reply);
-            assertTrue(connect(server.port()).reply().startsWith("-NOTAPPLIED This node is draining"));
+            assertTrue(connect(server.port()).reply().startsWith("-TRYAGAIN This node is draining"));
             released.complete(written.join());
             assertEquals("+OK", busy.reply());
             assertThrows(EOFException.class, busy::reply);

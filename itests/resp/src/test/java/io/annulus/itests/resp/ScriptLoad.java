@@ -43,8 +43,7 @@ final class ScriptLoad {
             return true;
         } catch (JedisDataException e) {
             assertTrue(
-                    e.getMessage().matches("(NOTAPPLIED|UNKNOWN) (?!The command failed unexpectedly).*"),
-                    e.getMessage());
+                    e.getMessage().matches("(TRYAGAIN|UNKNOWN) (?!The command failed unexpectedly).*"), e.getMessage());
             return false;
         }
     }
@@ -57,7 +56,7 @@ final class ScriptLoad {
             window.denied.addAndGet(place == 0 ? 1 : 0);
             assertTrue(place == 0 || window.admitted.add(place), key + " gave out place " + place + " twice");
         } catch (JedisDataException | JedisConnectionException e) {
-            window.unknown.addAndGet(e.getMessage().startsWith("NOTAPPLIED") ? 0 : 1);
+            window.unknown.addAndGet(e.getMessage().startsWith("TRYAGAIN") ? 0 : 1);
             throw e;
         }
     }

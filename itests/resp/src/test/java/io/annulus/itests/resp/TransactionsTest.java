@@ -115,7 +115,7 @@ class TransactionsTest extends OnOneNode {
         RawClient client = intercepted((method, real) -> calls.incrementAndGet() == 1
                 ? failedFuture(new UnavailableException("down", Receipt.none(2)))
                 : real.get());
-        client.expect("WATCH lost -> -NOTAPPLIED");
+        client.expect("WATCH lost -> -TRYAGAIN");
         client.expect(
                 "WATCH next -> +OK", "MULTI -> +OK", "EXEC -> *-1", "WATCH next -> +OK", "MULTI -> +OK", "EXEC -> []");
     }
