@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /** Runs a plan's steps on one key as one read, plain write or linearizable update. Its stages follow each other on any thread. */
@@ -100,14 +101,18 @@ final class KeyRun {
     /** The replies get their memory before anything is written. */
     private Optional<TimedMerge.Next> apply(Cell cell) {
         long bytes = 0;
-        long deadlineNanos = call.store().deadlineNanos();
+        long limitNanos = TimeUnit.MILLISECONDS.toNanos(call.store().settings().timeoutMillis());
+        long spentNanos = 0;
         for (int index : own) {
             call.checkWanted();
-            if (own.size() > 1 && System.nanoTime() - deadlineNanos > 0) {
+            if (spentNanos > limitNanos) {
                 throw Refusal.refused(
                         "The commands of one key ran for longer than the keyspace's timeout. Split them.");
             }
+            long startNanos = System.nanoTime();
             replies[index] = steps.get(index).apply(cell);
+            // One long step may be a pause of the JVM, after which a retry would work.
+            spentNanos += Math.min(System.nanoTime() - startNanos, limitNanos / 2);
             bytes += Replies.bytesOf(replies[index]);
             if (bytes > reservedBytes) {
                 call.reserve(bytes - reservedBytes);

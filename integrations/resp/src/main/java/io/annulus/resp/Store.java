@@ -49,7 +49,7 @@ final class Store {
         }
     }
 
-    long deadlineNanos() {
+    private long deadlineNanos() {
         return System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(settings().timeoutMillis());
     }
 

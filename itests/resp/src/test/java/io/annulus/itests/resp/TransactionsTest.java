@@ -20,6 +20,19 @@ import org.junit.jupiter.params.provider.ValueSource;
 class TransactionsTest extends OnOneNode {
     private static final Map<String, String> NON_ATOMIC = Map.of("allow.non.atomic.multi.key", "true");
 
+    /** The port cannot tell one slow command from a pause of the JVM. */
+    @Test
+    void onlySeveralSlowCommandsMakeAFailureFinal() throws IOException {
+        node.annulus()
+                .createKeyspace("hasty", Map.of("mode", "linearizable", "timeoutMillis", "1"))
+                .toCompletableFuture()
+                .join();
+        RawClient client = connect(serve(Map.of("databases", "hasty", "script.timeout.millis", "5000")));
+        String slow = "EVAL for\ti=1,100000\tdo\tend\treturn(1) 0 -> +QUEUED";
+        client.expect("MULTI -> +OK", slow, slow, "EXEC -> [:1, :1]");
+        client.expect("MULTI -> +OK", slow, slow, slow, slow, "EXEC -> -REFUSED The commands of one key");
+    }
+
     @Test
     void anIncrementATransactionAndAScriptAreOneUpdateEach() throws IOException {
         Queue<String> calls = new ConcurrentLinkedQueue<>();
