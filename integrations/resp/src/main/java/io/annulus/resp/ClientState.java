@@ -21,6 +21,10 @@ final class ClientState {
     int protocol = 2;
     int database;
     Optional<byte[]> name = Optional.empty();
+
+    /** The name under which it has last asked for the master. */
+    Optional<String> masterName = Optional.empty();
+
     ReadOptions read = ReadOptions.defaults();
     WriteOptions write = WriteOptions.defaults();
     Optional<Receipt> lastReceipt = Optional.empty();

@@ -76,6 +76,9 @@ final class Connection {
         }
         receive(scratch);
         boolean isStarved = !pipeline.advance() || !unparsed.isEmpty() && isAnswered();
+        if (isAnswered() && !client.isEnding) {
+            Replies.write(client.subscriptions.takeMessages(), client.protocol, output::add);
+        }
         boolean isFlushed = wire.flush();
         if (client.isEnding && isAnswered() && isFlushed) {
             linger();

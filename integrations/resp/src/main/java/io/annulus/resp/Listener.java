@@ -66,6 +66,9 @@ final class Listener {
     /** Read by whoever asks for the problems. */
     private volatile Optional<Overload> overload = Optional.empty();
 
+    /** Read by whoever asks for the metrics. */
+    private volatile boolean isAccepting = true;
+
     private record Overload(String message, long nanos) {}
 
     Listener(Shared server, BooleanSupplier isDraining) throws IOException {
@@ -86,6 +89,11 @@ final class Listener {
 
     int port() {
         return socket.socket().getLocalPort();
+    }
+
+    /** Whether it served clients at the last sweep. */
+    boolean isAccepting() {
+        return isAccepting;
     }
 
     void stop() {
@@ -288,9 +296,17 @@ final class Listener {
             sweptNanos = nowNanos;
             socket.keyFor(selector).interestOps(SelectionKey.OP_ACCEPT);
             List.copyOf(connections).forEach(connection -> checkLimits(connection, nowNanos));
-            if (isEnding() || server.sentinel().turnsClientsAway()) {
+            isAccepting = !isEnding() && !server.sentinel().turnsClientsAway();
+            if (!isAccepting) {
                 connections.forEach(connection -> connection.client.isEnding = true);
                 due.addAll(connections);
+            }
+            List<Connection> subscribers = connections.stream()
+                    .filter(each -> !each.client.isEnding && each.client.subscriptions.hearsSwitches())
+                    .toList();
+            if (server.sentinel()
+                    .publishSwitch(subscribers.stream().map(each -> each.client).toList(), nowNanos)) {
+                due.addAll(subscribers);
             }
         }
     }

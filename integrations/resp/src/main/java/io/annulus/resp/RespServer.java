@@ -96,6 +96,7 @@ public final class RespServer implements AutoCloseable {
         all.put(
                 PortMetrics.MEMORY_LIMIT,
                 shared.config().maxBufferBytes() + shared.scripts().mostBytes());
+        all.put(PortMetrics.ACCEPTING, listener.isAccepting() && !ended.isDone() ? 1L : 0L);
         shared.statistics().refusedCommands.all().forEach((name, count) -> all.put(PortMetrics.REFUSED + name, count));
         return all;
     }

@@ -25,7 +25,7 @@ record Shared(
                 new Window(config.maxBufferBytes()),
                 new Window(config.maxBufferBytes() / 2),
                 new Scripts(config.commands().scriptLimits()),
-                new Sentinel(databases, config),
+                new Sentinel(annulus, databases, config),
                 new Statistics());
     }
 }

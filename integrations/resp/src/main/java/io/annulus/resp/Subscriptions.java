@@ -1,17 +1,22 @@
 package io.annulus.resp;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
 import io.annulus.spi.resp.Reply;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
-/** A connection's subscriptions to Sentinel events, without which some clients do not start. No such event ever occurs. Owned by the listener's thread. */
+/** A connection's subscriptions to Sentinel events, without which some clients do not start. Only {@code +switch-master} ever occurs. Owned by the listener's thread. */
 final class Subscriptions {
     private static final int MOST_NAMES = 32;
+    private static final String SWITCH = "+switch-master";
 
     /** It matches a few dozen names, which limits the sets. */
     private static final Pattern EVENT = Pattern.compile(
@@ -20,8 +25,45 @@ final class Subscriptions {
     private final Set<String> channels = new TreeSet<>();
     private final Set<String> patterns = new TreeSet<>();
 
+    /** A later one replaces it, so a client that does not read holds no more than this. */
+    private Optional<String> unsentSwitch = Optional.empty();
+
     int count() {
         return channels.size() + patterns.size();
+    }
+
+    boolean hearsSwitches() {
+        return channels.contains(SWITCH)
+                || !patterns.isEmpty() && patterns.stream().anyMatch(Subscriptions::matchesSwitch);
+    }
+
+    private static boolean matchesSwitch(String pattern) {
+        return new Glob(pattern).matches(SWITCH.getBytes(US_ASCII));
+    }
+
+    void publishSwitch(String text) {
+        unsentSwitch = Optional.of(text);
+    }
+
+    /** The unsent event, once for each subscription that matches it. */
+    Reply takeMessages() {
+        if (unsentSwitch.isEmpty()) {
+            return Replies.NOTHING;
+        }
+        String text = unsentSwitch.get();
+        unsentSwitch = Optional.empty();
+        List<Reply> messages = new ArrayList<>();
+        if (channels.contains(SWITCH)) {
+            messages.add(push("message", SWITCH, text));
+        }
+        patterns.stream()
+                .filter(Subscriptions::matchesSwitch)
+                .forEach(pattern -> messages.add(push("pmessage", pattern, SWITCH, text)));
+        return new Reply.Sequence(messages);
+    }
+
+    private static Reply push(String... words) {
+        return new Reply.Aggregate('>', Stream.of(words).map(Reply::of).toList());
     }
 
     Reply add(Arguments args) {

@@ -10,6 +10,7 @@ import io.annulus.api.storage.StorageStatus;
 import io.annulus.replication.node.context.NodeContext;
 import io.annulus.replication.node.context.Retention;
 import io.annulus.replication.replica.hint.HintStore;
+import io.annulus.spi.resp.PortMetrics;
 import io.annulus.spi.ring.FeatureLevel;
 import io.annulus.spi.ring.NodeVersion;
 import io.annulus.spi.storage.Job;
@@ -22,6 +23,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -50,6 +52,8 @@ final class OwnReport {
         figures.putAll(new NodeVersion(VERSION, FeatureLevel.highest()).asFigure());
         addOperations(annulus, figures);
         addStorage(engine, figures);
+        Optional.ofNullable(annulus.board().metrics().get(PortMetrics.ACCEPTING))
+                .ifPresent(accepting -> figures.put(PortMetrics.ACCEPTING, accepting));
         hints.agesOfWrites(node.self()).entrySet().stream()
                 .sorted(Map.Entry.<NodeId, Long>comparingByValue().reversed())
                 .limit(MOST_HINT_AGES)
