@@ -1,5 +1,5 @@
-/** What the Redis port shares with its script engine and the doctor; not for consumers. */
-@Version("0.1.0")
+/** What the Redis port shares with its script engine, the doctor and the node's report; not for consumers. */
+@Version("0.2.0")
 package io.annulus.spi.resp;
 
 import org.osgi.annotation.versioning.Version;
