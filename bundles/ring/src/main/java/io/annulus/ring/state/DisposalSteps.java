@@ -39,6 +39,12 @@ public final class DisposalSteps {
                 .filter(member -> member.weight() > 0);
     }
 
+    /** Whether an owner is not disposable, so that the ring never starts empty. */
+    public static boolean hasLastingOwner(RingValue ring) {
+        Disposables disposables = new Disposables(ring.agreed());
+        return !owners(ring).allMatch(owner -> disposables.include(owner.storeId()));
+    }
+
     /** The changes of the running job, and then the waiting ones. */
     public static Stream<RingChange> pending(RingValue ring) {
         return Stream.concat(ring.move().stream().flatMap(move -> move.changes().stream()), ring.waiting().stream());

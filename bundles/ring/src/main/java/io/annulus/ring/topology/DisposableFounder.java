@@ -16,7 +16,6 @@ import io.annulus.ring.state.RingValue;
 import io.annulus.spi.message.Founding;
 import io.annulus.spi.message.Message;
 import io.annulus.spi.message.Verb;
-import io.annulus.spi.metadata.Disposables;
 import io.annulus.spi.metadata.Links;
 import io.annulus.spi.runtime.Cancellable;
 import io.annulus.spi.runtime.Sender;
@@ -137,16 +136,15 @@ final class DisposableFounder {
 
     /** A copy of an owner's directory, and a linked region, have data that an operator may want. */
     private boolean isLost(RingValue ring) {
-        Disposables disposables = new Disposables(ring.agreed());
         return !Links.existIn(ring.agreed())
+                && !DisposalSteps.hasLastingOwner(ring)
                 && DisposalSteps.owners(ring)
-                        .allMatch(owner -> disposables.include(owner.storeId())
-                                && (ring.dead().contains(owner.storeId())
+                        .allMatch(owner -> ring.dead().contains(owner.storeId())
                                         || !peers.isPresent(owner)
                                                 && owner.storeId()
                                                         != formation
                                                                 .directoryCheck()
-                                                                .admittedId()));
+                                                                .admittedId());
     }
 
     private void onMessage(Sender from, Message message) {
@@ -189,8 +187,9 @@ final class DisposableFounder {
                 .filter(node -> node.weight() > 0)
                 .map(Peers::asMember)
                 .toList();
-        if (members.size() < config.members()) {
-            return "Found " + members.size() + " of the " + config.members()
+        int needed = Math.min(config.members(), formation.latest().map(RingSize::of).orElse(Integer.MAX_VALUE));
+        if (members.size() < needed) {
+            return "Found " + members.size() + " of the " + needed
                     + " nodes that found a ring. Start more instances, or lower disposable.members.";
         }
         String identity = formation.ring().map(EvenRing::hash).orElse(0L) + " "

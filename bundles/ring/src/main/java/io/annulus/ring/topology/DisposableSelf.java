@@ -43,6 +43,7 @@ public final class DisposableSelf {
     private final DisposableConfig config;
     private final DisposableFounder founder;
     private final RivalRings rivals;
+    private final RingSize size;
     private final CompletableFuture<Boolean> handedOver = new CompletableFuture<>();
     private List<Cancellable> reporting = List.of();
     private Cancellable timer = () -> {};
@@ -69,6 +70,7 @@ public final class DisposableSelf {
         this.config = config;
         founder = new DisposableFounder(formation, config);
         rivals = new RivalRings(formation);
+        size = new RingSize(config);
     }
 
     /** Call it before the formation starts. */
@@ -120,11 +122,13 @@ public final class DisposableSelf {
         latest.filter(any -> !latest.equals(notice) && ring.value().ended().isEmpty())
                 .ifPresent(LOG::warn);
         notice = latest;
+        size.round(ring.value());
         Optional<String> trouble = rivals.obstacle()
                 .or(formation::foreignWarning)
                 .or(() -> founder.obstacle()
                         .map(why -> "No member of the ring is running. The cluster starts empty unless one returns. "
-                                + why));
+                                + why))
+                .or(() -> size.warning().filter(any -> !DisposalSteps.hasLastingOwner(ring.value())));
         problems = trouble.map(text -> Problem.degraded(PROBLEM, text)).stream().toList();
     }
 
@@ -137,6 +141,9 @@ public final class DisposableSelf {
             if (!isStopping && !handedOver.isDone()) {
                 isStopping = true;
                 founder.close();
+                if (awaitsSuccessor()) {
+                    LOG.info("This node is the only member, and waits up to {} s for a successor.", config.stopSeconds());
+                }
                 look(peers.now());
             }
         });
@@ -146,6 +153,7 @@ public final class DisposableSelf {
     private void look(long startNanos) {
         Optional<EvenRing> ring = formation.ring();
         ring.ifPresent(this::followHandover);
+        boolean isLate = peers.millisSince(startNanos) >= TimeUnit.SECONDS.toMillis(config.stopSeconds());
         if (ring.isEmpty()
                 || !holdsData(ring.get())
                         && (!peers.hasMajorityOf(ring.get().voters())
@@ -154,9 +162,9 @@ public final class DisposableSelf {
             handedOver.complete(true);
         } else if (!mayPropose(ring.get()) && !rivals.isAsking()) {
             giveUp("it cannot change the ring. " + formation.state().explanation());
-        } else if (isAlone(ring.get())) {
+        } else if (isAlone(ring.get()) && (isLate || !awaitsSuccessor())) {
             giveUp("it is the last member. The cluster's data exists only in its data directory.");
-        } else if (peers.millisSince(startNanos) >= TimeUnit.SECONDS.toMillis(config.stopSeconds())) {
+        } else if (isLate) {
             giveUp(
                     config.stopSeconds()
                             + " s have passed. Check kv:jobs on another member, and raise disposable.stop.seconds if the data needs longer.");
@@ -236,6 +244,12 @@ public final class DisposableSelf {
     private boolean isAlone(EvenRing ring) {
         return DisposalSteps.named(ring.value()).noneMatch(this::isOtherOwner)
                 && new Disposables(ring.agreed()).all().stream().allMatch(entry -> entry.storeId() == storeId());
+    }
+
+    /** An orchestrator may start the successor only when the stop begins. A setting of one founder is usual on a developer's machine. */
+    private boolean awaitsSuccessor() {
+        return size.isSettledAtOne()
+                && (config.members() > 1 || peers.listKnownInstances().size() > 1);
     }
 
     private boolean isOtherOwner(RingMember member) {

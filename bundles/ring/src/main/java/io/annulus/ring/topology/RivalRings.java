@@ -44,7 +44,7 @@ final class RivalRings {
     private static final String ASKING = "This node has restarted, and asks the seeds whether its ring was replaced.";
 
     /** Every node of two rings must come to the same result. */
-    private static final Comparator<RingValue> PRECEDENCE = Comparator.comparing(RivalRings::hasLastingOwner)
+    private static final Comparator<RingValue> PRECEDENCE = Comparator.comparing(DisposalSteps::hasLastingOwner)
             .thenComparing(RivalRings::startOf)
             .thenComparingLong(RingValue::origin);
 
@@ -75,7 +75,7 @@ final class RivalRings {
     /** Call it on a disposable node, before the formation starts. */
     void start() {
         formation.onStored(stored -> {
-            if (!hasLastingOwner(stored)) {
+            if (!DisposalSteps.hasLastingOwner(stored)) {
                 state = State.ASKING;
                 mark = STOOD_DOWN_MARK + 1 + startOf(stored).toEpochMilli();
                 listening = peers.membership().listen(this::onMember);
@@ -100,7 +100,7 @@ final class RivalRings {
 
     /** Call it once a second. */
     void round(EvenRing ring) {
-        if (state == State.STOOD_DOWN || state == State.SERVING && hasLastingOwner(ring.value())) {
+        if (state == State.STOOD_DOWN || state == State.SERVING && DisposalSteps.hasLastingOwner(ring.value())) {
             return;
         }
         List<Endpoint> strangers = peers.running()
@@ -181,7 +181,7 @@ final class RivalRings {
             }
         } else if (!theirs.isForeignTo(own.get())) {
             serve();
-        } else if (!hasLastingOwner(own.get())) {
+        } else if (!DisposalSteps.hasLastingOwner(own.get())) {
             meet(from, theirs, own.get());
         }
     }
@@ -226,10 +226,5 @@ final class RivalRings {
 
     private static boolean owns(RingValue ring, long storeId) {
         return DisposalSteps.owners(ring).anyMatch(owner -> owner.storeId() == storeId);
-    }
-
-    private static boolean hasLastingOwner(RingValue ring) {
-        Disposables disposables = new Disposables(ring.agreed());
-        return !DisposalSteps.owners(ring).allMatch(owner -> disposables.include(owner.storeId()));
     }
 }

@@ -171,7 +171,7 @@ final class Deployment {
         return lost;
     }
 
-    /** Leases are granted, never twice; all writes are there; and no problem remains. */
+    /** Leases are granted, never twice; all writes are there; and no problem remains but the size of a small deployment. */
     void assertIntact() {
         long token = lastToken;
         ring.until("a write and a lease", () -> lastToken > token && !written.isEmpty());
@@ -188,7 +188,9 @@ final class Deployment {
         assertTrue(
                 ring.within(
                         Duration.ofMinutes(1),
-                        () -> ring.stores().allMatch(store -> store.diagnose().isEmpty())),
+                        () -> ring.stores().allMatch(store -> store.diagnose().stream()
+                                .allMatch(problem -> instances.size() < 3
+                                        && problem.message().contains("members that found a ring")))),
                 () -> ring.stores().map(Annulus::diagnose).toList().toString());
     }
 
