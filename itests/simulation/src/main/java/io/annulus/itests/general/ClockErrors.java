@@ -4,6 +4,7 @@ import io.annulus.simulator.SimulatedNode;
 import io.annulus.simulator.SimulatedWorld;
 import io.annulus.spi.runtime.NodeRuntime;
 import io.annulus.spi.runtime.TimeSource;
+import io.annulus.spi.time.ClockTrust;
 import io.annulus.testkit.wiring.Seams;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -85,6 +86,11 @@ final class ClockErrors implements Seams {
             }
         }
         return worst;
+    }
+
+    /** Whether a running node takes its own clock for wrong. */
+    boolean isDistrusted(SimulatedNode node) {
+        return node.isRunning() && ClockTrust.isWrong(readings.get(node).life().clock());
     }
 
     Bounds since(Collection<SimulatedNode> nodes, long fromNanos) {

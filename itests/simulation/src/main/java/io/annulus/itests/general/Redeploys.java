@@ -39,7 +39,6 @@ final class Redeploys {
 
     private static final String GRACE = "disposable.grace.seconds";
     private static final Duration EARLY_STOP = Duration.ofSeconds(24);
-    private static final Duration LOOK = Duration.ofMillis(100);
     private static final Duration STOP = Duration.ofSeconds(40);
 
     private final Stage stage;
@@ -49,12 +48,9 @@ final class Redeploys {
     private final NodeWork nodes;
     private final Weather weather;
 
-    /** The nodes that the ring has given up, each with the epoch in which it did. */
-    private final Map<SimulatedAnnulus, Long> givenUp = new LinkedHashMap<>();
+    private final GivenUpNodes givenUp;
 
-    private final Set<Long> dead = new HashSet<>();
-    private Set<NodeId> leavers = Set.of();
-    private long epoch;
+    private int versions;
     private boolean hasRecovered;
 
     /** @param reach waits until no obstacle is left, or reports a violation */
@@ -65,16 +61,18 @@ final class Redeploys {
         region = stage.regions.get(0);
         nodes = new NodeWork(stage, new RingWork(stage));
         weather = new Weather(stage);
+        givenUp = new GivenUpNodes(stage, region);
     }
 
     void run() {
         nodes.upgrade(region);
         if (region.ring().isPresent()) {
             convert();
-            watch();
+            givenUp.watch();
             List<Runnable> steps =
-                    new ArrayList<>(List.of(this::step, stage.anyOf(List.<Runnable>of(this::step, this::scaleToOne))));
+                    new ArrayList<>(List.of(this::step, stage.anyOf(List.<Runnable>of(this::failRollout, this::scaleToOne, this::crowd))));
             steps.add(stage.random.nextInt(3), stage.anyOf(List.<Runnable>of(this::loseMajority, this::loseAll)));
+            steps.add(() -> add(keepsNames() ? 0 : 3 - members().size()));
             for (int i = 0; heal() && i < steps.size(); i++) {
                 steps.get(i).run();
                 stage.met.add(Ingredient.REDEPLOY);
@@ -90,6 +88,9 @@ final class Redeploys {
         region.settings.keys.put(GRACE, stage.anyOf(List.of("5", "12", "20")));
         region.dns.answer(
                 asker -> instances().stream().map(SimulatedAnnulus::node).toList());
+        if (stage.oneIn(2)) {
+            region.dns.addIpv6();
+        }
         for (SimulatedAnnulus node : instances()) {
             node.node().stop();
             node.node().moveTo(node.node().settings().endpoint(), List.of(SimulatedDns.SEED));
@@ -108,21 +109,24 @@ final class Redeploys {
                 .toList();
     }
 
-    /** Links, partitions between regions and backup directories know the machines by name. */
+    /** Links and partitions between regions know the machines by name. */
     private boolean keepsNames() {
-        return stage.regions.size() > 1 || stage.plan.has(Ingredient.BACKUPS);
+        return stage.regions.size() > 1;
     }
 
     private void step() {
         clients.wake();
         stage.pause(0, 500);
+        if (stage.oneIn(2)) {
+            nextVersion();
+        }
         List<SimulatedAnnulus> old = Stream.generate(() -> stage.anyOf(instances()))
                 .limit(stage.oneIn(3) ? 2 : 1)
                 .distinct()
                 .toList();
         int missing = keepsNames()
                 ? 0
-                : Math.max(0, 3 + stage.random.nextInt(3) - instances().size() + old.size());
+                : Math.max(0, 2 + stage.random.nextInt(5) - instances().size() + old.size());
         int early = stage.random.nextInt(missing + 1);
         add(early);
         boolean kills = region.bearsLoss() && stage.oneIn(3);
@@ -136,6 +140,47 @@ final class Redeploys {
         storm();
         stops.forEach(this::finish);
         add(missing - early);
+    }
+
+    /** The instances that start from now on have a further keyspace, in place of that of the version before. */
+    private void nextVersion() {
+        rollBack();
+        region.settings.keys.put(modeOfVersion(++versions), stage.anyOf(stage.spaces).mode);
+    }
+
+    private void rollBack() {
+        region.settings.keys.remove(modeOfVersion(versions));
+    }
+
+    private static String modeOfVersion(int version) {
+        return "annulus.keyspace-version" + version + "/mode";
+    }
+
+    /** The first instance of a version stops soon after its start. No instance has its keyspace afterwards. */
+    private void failRollout() {
+        if (!keepsNames()) {
+            nextVersion();
+            SimulatedAnnulus failing = start(100);
+            rollBack();
+            stage.poll(failing::serves, STOP);
+            stage.pause(0, stage.oneIn(2) ? 500 : 6_000);
+            stage.note("OPERATOR rolls back, and stops " + failing.node());
+            finish(beginStop(failing));
+        }
+        if (heal()) {
+            step();
+        }
+    }
+
+    private void crowd() {
+        if (keepsNames()) {
+            step();
+            return;
+        }
+        List<SimulatedAnnulus> crowd =
+                Stream.generate(() -> start(0)).limit(members().size() + 2L).toList();
+        stage.poll(() -> crowd.stream().allMatch(SimulatedAnnulus::serves), STOP);
+        new ClientCrowd(stage, region, nodes, crowd).run(members(), clients::wake);
     }
 
     /** The instance that stays is away for less than its grace time. A stop that ends early destroys its disk, handed over or not. */
@@ -160,8 +205,26 @@ final class Redeploys {
         } else {
             stops.forEach(this::finish);
         }
+        if (heal() && members().size() == 1 && stage.oneIn(2)) {
+            evict(members().get(0));
+        }
         if (heal()) {
             add(3 - members().size());
+        }
+    }
+
+    /** The successor starts after the stop has begun, and the disk is destroyed when it ends. */
+    private void evict(SimulatedAnnulus last) {
+        stage.pause(7_000, 9_000);
+        stage.note("OPERATOR evicts " + last.node());
+        Stop stop = beginStop(last);
+        stage.pause(0, 8_000);
+        start(100);
+        clients.wake();
+        if (stage.poll(stop.drained()::isDone, EARLY_STOP.minusSeconds(8))) {
+            last.node().die();
+        } else {
+            finish(stop);
         }
     }
 
@@ -209,7 +272,7 @@ final class Redeploys {
         storm();
     }
 
-    /** To the checkers, this restores a ring without data. At times a client passes the lost ring on. Links and backups would need an operator. */
+    /** To the checkers, this restores a ring without data. At times a client passes the lost ring on. Links would need an operator. */
     private void loseAll() {
         if (keepsNames()) {
             loseMajority();
@@ -223,7 +286,8 @@ final class Redeploys {
             kill(lost);
             stage.ledger.release(Excuse.RESTORE, region, fact -> true);
             stage.ledger.writes().forEach(write -> write.generation = OptionalLong.empty());
-            epoch = 0;
+            givenUp.expectNewRing();
+            region.lineage++;
             replace(lost);
             storm();
             heal();
@@ -259,7 +323,7 @@ final class Redeploys {
 
     private record Stop(SimulatedAnnulus node, SimulatedLoop life, CompletableFuture<Void> drained) {}
 
-    /** A node that has handed over is destroyed, and no loss is excused. Any other starts again on its disk. */
+    /** A node that has handed over is destroyed, and no loss is excused. Any other starts again on its disk, or counts as killed. */
     private void finish(Stop stop) {
         SimulatedAnnulus node = stop.node();
         stage.poll(() -> stop.drained().isDone() || !stop.life().isRunning(), STOP);
@@ -270,8 +334,13 @@ final class Redeploys {
         boolean hasLeft = !new Disposables(AgreedValues.of(ring))
                 .include(node.node().storage().identity().storeId());
         stage.note(node.node() + (hasLeft ? " has left" : " has not left"));
-        node.node().kill();
-        if (hasLeft) {
+        boolean isLost = !hasLeft && region.bearsLoss() && stage.oneIn(2);
+        if (isLost) {
+            kill(List.of(node));
+        } else {
+            node.node().kill();
+        }
+        if (hasLeft || isLost) {
             discard(node);
         } else {
             nodes.start(region, node);
@@ -378,46 +447,5 @@ final class Redeploys {
     private boolean isDestroyed(RingMember member) {
         SimulatedNode node = region.node(member.node()).node();
         return node.isDead() || node.storage().identity().storeId() != member.storeId();
-    }
-
-    /** Follows the nodes that the ring gives up, until they have heard of it. */
-    private void watch() {
-        stage.world.after(LOOK, this::watch);
-        region.ring().filter(ring -> ring.epoch() > epoch).ifPresent(ring -> {
-            epoch = ring.epoch();
-            ring.members().stream()
-                    .filter(member -> ring.isDead(member) && dead.add(member.storeId()))
-                    .forEach(member -> giveUp(member.node()));
-            dead.removeIf(id -> ring.members().stream().noneMatch(member -> member.storeId() == id));
-            Set<NodeId> listed = new Leavers(AgreedValues.of(ring)).jobs().keySet();
-            leavers.stream()
-                    .filter(node -> !listed.contains(node) && !knows(region.node(node), epoch - 1))
-                    .forEach(this::giveUp);
-            leavers = listed;
-        });
-        for (SimulatedAnnulus node : List.copyOf(givenUp.keySet())) {
-            if (node.node().isDead() || knows(node, givenUp.get(node))) {
-                givenUp.remove(node);
-                miss(Region.idOf(node));
-                region.writtenOff.remove(node.node().toString());
-            }
-        }
-    }
-
-    private static boolean knows(SimulatedAnnulus node, long ringEpoch) {
-        return node.serves() && Region.ringOf(node).epoch() >= ringEpoch;
-    }
-
-    private void giveUp(NodeId node) {
-        stage.note("ring " + epoch + " gives up " + node);
-        givenUp.put(region.node(node), epoch);
-        region.writtenOff.add(node.name());
-        miss(node);
-    }
-
-    /** Sessions and feeds may miss what only this node has, but the final reads owe it unless its disk is lost too. */
-    private void miss(NodeId node) {
-        region.lose(node.name(), key -> false);
-        stage.upsets.add(Excuse.LOST_NODE, region, key -> true);
     }
 }

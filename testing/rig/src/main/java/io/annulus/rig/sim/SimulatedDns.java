@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** A DNS name for the nodes that use these seams. By default it lists those that run, as a headless service does. */
 public final class SimulatedDns implements Seams {
@@ -37,6 +38,7 @@ public final class SimulatedDns implements Seams {
     private final Set<SimulatedNode> nodes = new LinkedHashSet<>();
     private Function<SimulatedNode, List<SimulatedNode>> answers = asker -> running();
     private UnaryOperator<String> spelling = address -> address;
+    private boolean isDualStack;
 
     public List<SimulatedNode> running() {
         nodes.removeIf(SimulatedNode::isDead);
@@ -66,6 +68,11 @@ public final class SimulatedDns implements Seams {
         spelling = other;
     }
 
+    /** Lists a second address for each node, on which it does not listen, as a dual-stack name does. */
+    public void addIpv6() {
+        isDualStack = true;
+    }
+
     private void resolve(SimulatedNode asker, String host, Completion<List<String>> found) {
         boolean isSeed = host.equals(SEED.host());
         List<String> listed = (isSeed ? answers.apply(asker) : running())
@@ -73,6 +80,9 @@ public final class SimulatedDns implements Seams {
                         .map(node -> node.settings().endpoint().host())
                         .filter(address -> isSeed || address.equals(host))
                         .map(spelling)
+                        .flatMap(address -> isSeed && isDualStack
+                                ? Stream.of(address, "fd00::" + Integer.toHexString(address.hashCode() & 0xffff))
+                                : Stream.of(address))
                         .toList();
         if (listed.isEmpty()) {
             found.onFailure(new UnknownHostException(host));
