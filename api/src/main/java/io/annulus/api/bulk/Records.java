@@ -21,7 +21,10 @@ public interface Records {
      */
     CompletionStage<Chunk<StoredRecord>> read(Cursor cursor);
 
-    /** As {@link #read}, but it fails with a {@link io.annulus.api.GuaranteeNotMetException} where a range in doubt could hide an acknowledged write. */
+    /**
+     * As {@link #read}, but it fails with a {@link io.annulus.api.GuaranteeNotMetException} where a range in doubt could hide an acknowledged write. It is
+     * unavailable where an owner has fallen silent that could hide one together with the nodes that the last {@link #awaitStandIns} passed over.
+     */
     CompletionStage<Chunk<StoredRecord>> readBeyondDoubt(Cursor cursor);
 
     /**

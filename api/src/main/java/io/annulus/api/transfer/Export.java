@@ -18,6 +18,7 @@ import java.io.InputStream;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,6 +47,9 @@ public final class Export {
     private boolean acceptsMissing;
     private boolean mayLackWrites;
     private boolean hasMetDoubt;
+
+    /** Whether the nodes that could hide a write have to be found before the next page: after a resumption, or a page without enough owners. */
+    private boolean mustAwaitStandIns;
 
     private Export(Keyspace keyspace, Path file, FileFormat format, Progress progress) throws InterruptedException {
         this.keyspace = keyspace;
@@ -98,13 +102,17 @@ public final class Export {
             format.begin(
                     partial.out(),
                     new FileFormat.Origin(keyspace.settings().mode().text(), work.startMillis));
-            Retries.standIns(progress, keyspace, acceptsMissing ? work::missWritesOf : Export::refuseBeside);
+            Retries.standIns(progress, keyspace, work::onHiding);
             work.awaitDeletes();
             return work.writeOrExplain(partial, Cursor.start()).keys();
         }
     }
 
-    private static void refuseBeside(Set<NodeId> hiding) {
+    private void onHiding(Set<NodeId> hiding) {
+        if (acceptsMissing) {
+            missWritesOf(hiding);
+            return;
+        }
         throw new UnavailableException(
                 "The export could miss acknowledged writes, because nodes " + hiding
                         + " do not reply or their hints are not delivered."
@@ -157,6 +165,7 @@ public final class Export {
             Optional<List<String>> withoutDeletes = work.checkpoint.load(7);
             List<String> saved =
                     work.checkpoint.load(10).or(() -> withoutDeletes).orElseThrow(none);
+            work.mustAwaitStandIns = true;
             return work.writeOrExplain(partial, work.restore(partial, saved));
         }
     }
@@ -222,8 +231,20 @@ public final class Export {
 
     private Chunk<StoredRecord> page(Cursor cursor) throws InterruptedException {
         return Retries.call(progress, () -> {
+            if (mustAwaitStandIns) {
+                Optional.of(Blocking.await(keyspace.records().awaitStandIns(Duration.ZERO)))
+                        .filter(hiding -> !hiding.isEmpty())
+                        .ifPresent(this::onHiding);
+                mustAwaitStandIns = false;
+            }
             try {
                 return Blocking.await(keyspace.records().readBeyondDoubt(cursor));
+            } catch (UnavailableException silent) {
+                if (mayLackWrites) {
+                    return Blocking.await(keyspace.records().read(cursor));
+                }
+                mustAwaitStandIns = true;
+                throw silent;
             } catch (GuaranteeNotMetException doubt) {
                 if (!acceptsMissing) {
                     throw doubt;

@@ -25,7 +25,7 @@ public record HintWaits(NodeContext node, ClusterViews views, ClusterReports rep
      * Waits until reachable owners have the writes that stand-ins acknowledged. A write is hidden only if each of its W acknowledgements is of a
      * silent node, or for an owner that still lacks a hint. Fewer than W such nodes hide nothing.
      *
-     * @param done gets those nodes if they remain W or more, and otherwise none
+     * @param done gets those nodes, once they are fewer than W or no wait can help
      */
     public void awaitStandIns(int writes, long ageNanos, int timeoutMillis, Completion<Set<NodeId>> done) {
         new Wait(ageNanos, timeoutMillis - PAUSE_MILLIS - 2 * ANSWER_MILLIS, done).askForStandIns(writes);
@@ -66,7 +66,7 @@ public record HintWaits(NodeContext node, ClusterViews views, ClusterReports rep
             Failures.start(
                     done,
                     () -> reports.ask(ANSWER_MILLIS, answers -> {
-                        Set<NodeId> hiding = acknowledgers();
+                        Set<NodeId> hiding = node.hintHolders();
                         // Reads skip a node that is marked down, even if it has just replied.
                         hiding.removeIf(other -> answers.containsKey(other) && !node.isDown(other));
                         answers.values().forEach(report -> hiding.addAll(OwnReport.ownersOfHints(report, ageMillis)));
@@ -74,18 +74,10 @@ public record HintWaits(NodeContext node, ClusterViews views, ClusterReports rep
                     }));
         }
 
-        /** A joining node acknowledges writes too, so it counts even while it is down. */
-        private Set<NodeId> acknowledgers() {
-            Set<NodeId> nodes = node.hintHolders();
-            node.ring().presentAndFutureMembers().forEach(member -> nodes.add(member.node()));
-            return nodes;
-        }
-
         private void judge(int writes, Set<NodeId> hiding, Set<NodeId> answered) {
             Predicate<NodeId> isDown = other -> !answered.contains(other) && node.isDown(other);
-            if (hiding.size() < writes) {
-                done.onResult(Set.of());
-            } else if (acknowledgers().containsAll(hiding) && hiding.stream().allMatch(isDown)) {
+            if (hiding.size() < writes
+                    || node.hintHolders().containsAll(hiding) && hiding.stream().allMatch(isDown)) {
                 done.onResult(hiding);
             } else {
                 endOrRepeat(hiding, answered.size(), () -> askForStandIns(writes));

@@ -43,6 +43,7 @@ import io.annulus.support.config.KeyspaceValues;
 import io.annulus.support.config.Setting;
 import io.annulus.support.config.Values;
 import io.annulus.support.config.keys.KeyspaceKeys;
+import io.annulus.support.loop.Completions;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -63,6 +64,9 @@ public final class KeyspaceRecords implements Records, OnDisk, LossHistory, Expo
     private final RecordFormat versioning;
     private final Retention retention;
     private final ByKind<Importer> importers;
+
+    /** The nodes that {@link #awaitStandIns} has last passed over, because they were too few to hide a write. With an owner that fails later, they can. */
+    private volatile Set<NodeId> passedOver = Set.of();
 
     public KeyspaceRecords(CheckedKeys keys, Pages pages, Retention retention, Writes writes, RecordParts parts) {
         this.parts = parts;
@@ -92,7 +96,7 @@ public final class KeyspaceRecords implements Records, OnDisk, LossHistory, Expo
 
     @Override
     public CompletionStage<Chunk<StoredRecord>> readBeyondDoubt(Cursor cursor) {
-        return read(cursor, PageScan::startBeyondDoubt);
+        return read(cursor, (scan, from) -> scan.startBeyondDoubt(from, passedOver));
     }
 
     private CompletionStage<Chunk<StoredRecord>> read(Cursor cursor, BiConsumer<PageScan, Cursor> start) {
@@ -206,7 +210,12 @@ public final class KeyspaceRecords implements Records, OnDisk, LossHistory, Expo
             if (keyspace.isDecidedHere(caller.node().ring().links())) {
                 done.onResult(Set.of());
             } else {
-                parts.standIns().await(writes, ageNanos, leftMillis, done);
+                parts.standIns().await(writes, ageNanos, leftMillis, Completions.then(done, hiding -> {
+                    if (hiding.size() < writes) {
+                        passedOver = Set.copyOf(hiding);
+                    }
+                    done.onResult(hiding.size() < writes ? Set.of() : hiding);
+                }));
             }
         });
     }

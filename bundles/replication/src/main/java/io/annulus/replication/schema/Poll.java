@@ -52,7 +52,7 @@ final class Poll {
         Map<NodeId, DefinitionsReply> answers = new TreeMap<>();
         LongFunction<Message> request =
                 id -> new DefinitionsRequest(id, node.ring().epoch(), keyspace);
-        new ClusterPoll<>(node, node.hintHolders(), DefinitionsReply.class, request)
+        new ClusterPoll<>(node, node.membersAndRunningNodes(), DefinitionsReply.class, request)
                 .accepting(accepts)
                 .skipping(other -> node.membership()
                         .member(other)

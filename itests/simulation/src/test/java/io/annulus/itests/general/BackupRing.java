@@ -7,6 +7,7 @@ import io.annulus.api.Keyspace;
 import io.annulus.api.WriteOptions;
 import io.annulus.api.admin.Problem;
 import io.annulus.api.backup.BackupFolder;
+import io.annulus.api.transfer.Progress;
 import io.annulus.backup.BackupConfig;
 import io.annulus.backup.disk.NodeBackups;
 import io.annulus.rig.sim.RingSetup;
@@ -14,8 +15,10 @@ import io.annulus.rig.sim.SimulatedRing;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -112,6 +115,24 @@ final class BackupRing implements AutoCloseable {
 
     void assertRefused(String reason, Path backup) {
         assertHas(refusal(1, () -> service(1).restore(backup, Set.of(), BackupNodes.VIRTUAL)), reason);
+    }
+
+    /** Collects the notes of a command, whose pauses take virtual time. */
+    static Progress noting(List<String> notes) {
+        return new Progress() {
+        @Override
+        public void at(long keys, double share) {}
+
+        @Override
+        public void note(String text) {
+            notes.add(text);
+        }
+
+        @Override
+        public void pause(Duration time) {
+            Coroutine.pause(time);
+        }
+    };
     }
 
     static void assertHas(String text, String part) {

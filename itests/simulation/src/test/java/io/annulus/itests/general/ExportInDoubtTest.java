@@ -12,7 +12,6 @@ import io.annulus.api.transfer.Progress;
 import io.annulus.rig.sim.SimulatedRing;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -25,20 +24,7 @@ class ExportInDoubtTest {
 
     private final BackupRing backups = new BackupRing();
     private final List<String> notes = new ArrayList<>();
-    private final Progress noting = new Progress() {
-        @Override
-        public void at(long keys, double share) {}
-
-        @Override
-        public void note(String text) {
-            notes.add(text);
-        }
-
-        @Override
-        public void pause(Duration time) {
-            Coroutine.pause(time);
-        }
-    };
+    private final Progress noting = BackupRing.noting(notes);
 
     @TempDir
     Path directory;

@@ -81,6 +81,7 @@ public final class PageScan extends InFlightOperation {
     private Cursor cursor;
     private boolean asksAll;
     private boolean refusesDoubt;
+    private Set<NodeId> hiding = Set.of();
 
     /** Present if it goes on with too few owners. */
     private Optional<ArcGaps> gaps = Optional.empty();
@@ -132,8 +133,13 @@ public final class PageScan extends InFlightOperation {
         start(from);
     }
 
-    /** As {@link #startAtAllOwners}, but it fails at an arc whose quorum needs an owner that is in doubt. */
-    public void startBeyondDoubt(Cursor from) {
+    /**
+     * As {@link #startAtAllOwners}, but it fails at an arc whose quorum needs an owner that is in doubt.
+     *
+     * @param hiders may hide writes as stand-ins; it also fails where they and the silent owners make up W
+     */
+    public void startBeyondDoubt(Cursor from, Set<NodeId> hiders) {
+        hiding = hiders;
         refusesDoubt = true;
         startAtAllOwners(from);
     }
@@ -298,6 +304,15 @@ public final class PageScan extends InFlightOperation {
                                 + "' is in doubt, so acknowledged writes may be missing."
                                 + " See kv:repair --doubts, and accept the possible loss with kv:repair --accept-loss or kv:export --accept-missing.",
                         AnnulusException.Effect.NOT_APPLIED,
+                        quorum.receipt(placement.epoch())));
+                return;
+            }
+            if (!hiding.isEmpty()
+                    && !new ArcGaps(node, hiding).judge(keyspace, placement, cursor.first(), last, statuses)) {
+                end();
+                completion.onFailure(new UnavailableException(
+                        "An owner does not reply, and nodes " + hiding
+                                + " may hide writes that it has acknowledged. Start them, and wait for the stand-ins again.",
                         quorum.receipt(placement.epoch())));
                 return;
             }

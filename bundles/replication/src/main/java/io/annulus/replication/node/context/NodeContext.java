@@ -164,8 +164,15 @@ public final class NodeContext implements Peers {
         return self;
     }
 
-    /** A new set of the nodes whose hints are waited for: the members of the ring, and all other nodes that are not down. */
+    /** A new set of the nodes whose hints are waited for. A joining node acknowledges writes too, so it counts even while it is down. */
     public Set<NodeId> hintHolders() {
+        Set<NodeId> nodes = membersAndRunningNodes();
+        ring.presentAndFutureMembers().forEach(member -> nodes.add(member.node()));
+        return nodes;
+    }
+
+    /** A new set of the members of the ring, and all other nodes that are not down. */
+    public Set<NodeId> membersAndRunningNodes() {
         Set<NodeId> nodes = new TreeSet<>(runningNodes());
         ring.members().forEach(member -> nodes.add(member.node()));
         return nodes;

@@ -38,8 +38,6 @@ final class HintClearance {
     /** The nodes that have not been free of hints at or after a time. */
     Set<NodeId> missing(long nanos) {
         Set<NodeId> missing = node.hintHolders();
-        // From the switch on, a new member relies on being waited for.
-        node.ring().current().ifPresent(ring -> ring.targetMembers().forEach(member -> missing.add(member.node())));
         clearNanos
                 .keySet()
                 .removeIf(holder -> !missing.contains(holder)
