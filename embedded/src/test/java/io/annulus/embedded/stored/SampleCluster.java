@@ -12,7 +12,9 @@ import io.annulus.embedded.AnnulusNode;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -40,6 +42,8 @@ final class SampleCluster implements AutoCloseable {
     static final List<String> UNREPLICATED = List.of("none", "lz4", "zstd");
 
     static final String SNAPSHOT = "sample";
+
+    private static final Executor NEXT_LOOK = CompletableFuture.delayedExecutor(20, TimeUnit.MILLISECONDS, Runnable::run);
 
     private final List<AnnulusNode> nodes = new ArrayList<>();
 
@@ -124,7 +128,7 @@ final class SampleCluster implements AutoCloseable {
             if (System.nanoTime() - deadline > 0) {
                 throw new IllegalStateException("timed out waiting until " + what);
             }
-            Thread.yield();
+            CompletableFuture.runAsync(() -> {}, NEXT_LOOK).join();
         }
     }
 }

@@ -152,6 +152,7 @@ final class Lineages {
     /**
      * Call it before a command that is given a directory. The result takes the name of the backup that the command has chosen. It may pass over only
      * backups without keys, and earlier ones of its lineage. That includes the last one that its node reports, which may be in another directory.
+     * A report is half a second old, so a later backup of that lineage in this directory is judged in its place.
      */
     Consumer<String> expectChoice(Backups service) {
         long start = stage.tick();
@@ -159,9 +160,11 @@ final class Lineages {
                 service.status().lastIncomplete().or(service.status()::lastGood).flatMap(last -> named(last.name()));
         return name -> {
             Taken chosen = named(name).orElseThrow();
+            List<Taken> here = all().filter(other -> other.endTick() < start && other.isBeside(chosen) && other.exists())
+                    .toList();
             Stream.concat(
-                            reported.stream(),
-                            all().filter(other -> other.endTick() < start && other.isBeside(chosen) && other.exists()))
+                            reported.stream().filter(last -> here.stream().noneMatch(other -> other.follows(last))),
+                            here.stream())
                     .filter(other -> other.hasKeys() && other != chosen && !chosen.follows(other))
                     .findFirst()
                     .ifPresent(other -> stage.violation(
