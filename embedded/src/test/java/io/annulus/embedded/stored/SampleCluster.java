@@ -43,7 +43,8 @@ final class SampleCluster implements AutoCloseable {
 
     static final String SNAPSHOT = "sample";
 
-    private static final Executor NEXT_LOOK = CompletableFuture.delayedExecutor(20, TimeUnit.MILLISECONDS, Runnable::run);
+    private static final Executor NEXT_LOOK =
+            CompletableFuture.delayedExecutor(20, TimeUnit.MILLISECONDS, Runnable::run);
 
     private final List<AnnulusNode> nodes = new ArrayList<>();
 

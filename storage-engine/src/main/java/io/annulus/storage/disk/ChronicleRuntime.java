@@ -25,7 +25,8 @@ final class ChronicleRuntime {
     static synchronized void prepare() {
         // The native library for system calls is not shipped. Files are synced through channels.
         PosixAPI.useNoOpPosixApi();
-        // Chronicle's messages contain paths. Its reports of calls that took a millisecond are of no use to an operator.
+        // Chronicle's messages contain paths. Its reports of calls that took a millisecond are of no use to an
+        // operator.
         Jvm.setExceptionHandlers(escaped(Logger::error), escaped(Logger::warn), null, null);
         BackgroundResourceReleaser.releasePendingResources();
         Bytes.allocateElasticOnHeap().append(1).releaseLast();

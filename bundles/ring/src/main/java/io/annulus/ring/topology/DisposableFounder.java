@@ -140,11 +140,9 @@ final class DisposableFounder {
                 && !DisposalSteps.hasLastingOwner(ring)
                 && DisposalSteps.owners(ring)
                         .allMatch(owner -> ring.dead().contains(owner.storeId())
-                                        || !peers.isPresent(owner)
-                                                && owner.storeId()
-                                                        != formation
-                                                                .directoryCheck()
-                                                                .admittedId());
+                                || !peers.isPresent(owner)
+                                        && owner.storeId()
+                                                != formation.directoryCheck().admittedId());
     }
 
     private void onMessage(Sender from, Message message) {
@@ -187,7 +185,8 @@ final class DisposableFounder {
                 .filter(node -> node.weight() > 0)
                 .map(Peers::asMember)
                 .toList();
-        int needed = Math.min(config.members(), formation.latest().map(RingSize::of).orElse(Integer.MAX_VALUE));
+        int needed =
+                Math.min(config.members(), formation.latest().map(RingSize::of).orElse(Integer.MAX_VALUE));
         if (members.size() < needed) {
             return "Found " + members.size() + " of the " + needed
                     + " nodes that found a ring. Start more instances, or lower disposable.members.";

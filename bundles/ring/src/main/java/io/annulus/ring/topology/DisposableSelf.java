@@ -142,7 +142,9 @@ public final class DisposableSelf {
                 isStopping = true;
                 founder.close();
                 if (awaitsSuccessor()) {
-                    LOG.info("This node is the only member, and waits up to {} s for a successor.", config.stopSeconds());
+                    LOG.info(
+                            "This node is the only member, and waits up to {} s for a successor.",
+                            config.stopSeconds());
                 }
                 look(peers.now());
             }

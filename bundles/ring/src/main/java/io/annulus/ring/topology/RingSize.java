@@ -1,9 +1,9 @@
 package io.annulus.ring.topology;
 
+import io.annulus.api.ring.RingMember;
 import io.annulus.ring.DisposableConfig;
 import io.annulus.ring.state.DisposalSteps;
 import io.annulus.ring.state.RingValue;
-import io.annulus.api.ring.RingMember;
 import java.util.Optional;
 
 /** Notices a ring of disposable members that stays smaller than the group that its successors would need. Owned by the event loop. */

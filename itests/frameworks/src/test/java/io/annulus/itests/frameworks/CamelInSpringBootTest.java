@@ -74,7 +74,8 @@ class CamelInSpringBootTest {
                 .run("--annulus.node.in-memory=true", "--annulus.keyspace.camel.mode=linearizable")) {
             camel = context.getBean(CamelContext.class);
 
-            assertEquals("tea+milk", context.getBean(Application.class).delivered.take());
+            assertEquals(
+                    "tea+milk", context.getBean(Application.class).delivered.take());
         }
         assertTrue(camel.isStopped());
     }
@@ -82,7 +83,8 @@ class CamelInSpringBootTest {
     @ParameterizedTest
     @ValueSource(strings = {"camel.md", "spring-boot.md"})
     void theManualNamesTheVersionsThatRunHere(String page) throws Exception {
-        String pair = "Camel " + new DefaultCamelContext().getVersion() + " with Spring Boot " + SpringBootVersion.getVersion();
+        String pair = "Camel " + new DefaultCamelContext().getVersion() + " with Spring Boot "
+                + SpringBootVersion.getVersion();
 
         assertTrue(Files.readString(Path.of("../../docs", page)).contains(pair), page + " must name " + pair);
     }

@@ -36,7 +36,8 @@ record ClientCrowd(Stage stage, Region region, NodeWork nodes, List<SimulatedAnn
     private void spoilClock() {
         int sign = stage.oneIn(2) ? 1 : -1;
         if (stage.oneIn(2)) {
-            stage.note("FAULT the clock of " + crowd.size() + " clients drifts by " + sign * DRIFT_PERMILLE + " permille");
+            stage.note(
+                    "FAULT the clock of " + crowd.size() + " clients drifts by " + sign * DRIFT_PERMILLE + " permille");
             crowd.forEach(client -> client.node().drift(sign * DRIFT_PERMILLE));
             return;
         }

@@ -1,8 +1,8 @@
 package io.annulus.itests.general;
 
 import io.annulus.api.cluster.NodeId;
-import io.annulus.spi.ring.AgreedValues;
 import io.annulus.spi.metadata.Leavers;
+import io.annulus.spi.ring.AgreedValues;
 import io.annulus.testkit.wiring.SimulatedAnnulus;
 import java.time.Duration;
 import java.util.HashSet;

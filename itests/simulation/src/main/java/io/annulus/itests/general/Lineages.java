@@ -160,7 +160,8 @@ final class Lineages {
                 service.status().lastIncomplete().or(service.status()::lastGood).flatMap(last -> named(last.name()));
         return name -> {
             Taken chosen = named(name).orElseThrow();
-            List<Taken> here = all().filter(other -> other.endTick() < start && other.isBeside(chosen) && other.exists())
+            List<Taken> here = all().filter(
+                            other -> other.endTick() < start && other.isBeside(chosen) && other.exists())
                     .toList();
             Stream.concat(
                             reported.stream().filter(last -> here.stream().noneMatch(other -> other.follows(last))),

@@ -1,7 +1,6 @@
 package io.annulus.itests.general;
 
 import io.annulus.api.admin.Problem;
-import io.annulus.api.cluster.NodeId;
 import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.RingChange;
 import io.annulus.api.ring.RingMember;
@@ -11,19 +10,14 @@ import io.annulus.rig.sim.SimulatedDns;
 import io.annulus.simulator.SimulatedLoop;
 import io.annulus.simulator.SimulatedNode;
 import io.annulus.spi.metadata.Disposables;
-import io.annulus.spi.metadata.Leavers;
 import io.annulus.spi.ring.AgreedValues;
 import io.annulus.spi.ring.Movement;
 import io.annulus.testkit.wiring.SimulatedAnnulus;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiPredicate;
 import java.util.function.Supplier;
@@ -69,8 +63,8 @@ final class Redeploys {
         if (region.ring().isPresent()) {
             convert();
             givenUp.watch();
-            List<Runnable> steps =
-                    new ArrayList<>(List.of(this::step, stage.anyOf(List.<Runnable>of(this::failRollout, this::scaleToOne, this::crowd))));
+            List<Runnable> steps = new ArrayList<>(List.of(
+                    this::step, stage.anyOf(List.<Runnable>of(this::failRollout, this::scaleToOne, this::crowd))));
             steps.add(stage.random.nextInt(3), stage.anyOf(List.<Runnable>of(this::loseMajority, this::loseAll)));
             steps.add(() -> add(keepsNames() ? 0 : 3 - members().size()));
             for (int i = 0; heal() && i < steps.size(); i++) {

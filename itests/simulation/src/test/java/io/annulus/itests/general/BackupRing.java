@@ -120,19 +120,19 @@ final class BackupRing implements AutoCloseable {
     /** Collects the notes of a command, whose pauses take virtual time. */
     static Progress noting(List<String> notes) {
         return new Progress() {
-        @Override
-        public void at(long keys, double share) {}
+            @Override
+            public void at(long keys, double share) {}
 
-        @Override
-        public void note(String text) {
-            notes.add(text);
-        }
+            @Override
+            public void note(String text) {
+                notes.add(text);
+            }
 
-        @Override
-        public void pause(Duration time) {
-            Coroutine.pause(time);
-        }
-    };
+            @Override
+            public void pause(Duration time) {
+                Coroutine.pause(time);
+            }
+        };
     }
 
     static void assertHas(String text, String part) {

@@ -46,7 +46,9 @@ class ExportBesideStandInTest {
 
     @BeforeEach
     void hideAWrite() {
-        ring = backups.start(SimulatedRing.of(4).keyspaces(KeyspaceSettings.of("default", KeyspaceMode.LAST_WRITE_WINS, 3)), node -> BackupRing.withoutPath());
+        ring = backups.start(
+                SimulatedRing.of(4).keyspaces(KeyspaceSettings.of("default", KeyspaceMode.LAST_WRITE_WINS, 3)),
+                node -> BackupRing.withoutPath());
         List<Integer> owners = ring.owners(bytes(KEY));
         int owner = owners.get(0);
         standIn = ring.except(owners).get(0);
@@ -58,7 +60,9 @@ class ExportBesideStandInTest {
         ring.node(standIn).kill();
         ring.world.network().heal();
         // The owner's journal would soon deliver the write.
-        ring.world.network().deliverOnly((from, message) -> !message.verb().name().startsWith("JOURNAL"));
+        ring.world
+                .network()
+                .deliverOnly((from, message) -> !message.verb().name().startsWith("JOURNAL"));
         ring.seconds(10);
         keyspace = BackupNodes.waiting(Keyspace.class, ring.keyspace(exporter), "default", new BackupNodes.Observer() {
             @Override

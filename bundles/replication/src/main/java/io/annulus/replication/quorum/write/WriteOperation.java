@@ -184,8 +184,7 @@ final class WriteOperation extends InFlightOperation {
     @Override
     public void reachabilityChanged() {
         if (state == WriteState.AWAITING_QUORUM && isRunning() && round.quorum().verdict() == Verdict.PENDING) {
-            round.withReachable(command, keyspace.isSynced(), this::canBeAsked)
-                    .ifPresent(this::begin);
+            round.withReachable(command, keyspace.isSynced(), this::canBeAsked).ifPresent(this::begin);
         }
     }
 

@@ -100,7 +100,10 @@ class PartitionedWritesTest {
         ring.kill(List.of(3));
         nodes.node(2).pause(Duration.ofMinutes(1));
         CompletableFuture<WriteResult> put = nodes.keyspace(1)
-                .put(bytes("key"), bytes("value"), WriteOptions.acks(2).withContext(Context.NONE).withTimeoutMillis(10_000))
+                .put(
+                        bytes("key"),
+                        bytes("value"),
+                        WriteOptions.acks(2).withContext(Context.NONE).withTimeoutMillis(10_000))
                 .toCompletableFuture();
         nodes.seconds(1);
         assertFalse(put.isDone());

@@ -188,9 +188,10 @@ final class Deployment {
         assertTrue(
                 ring.within(
                         Duration.ofMinutes(1),
-                        () -> ring.stores().allMatch(store -> store.diagnose().stream()
-                                .allMatch(problem -> instances.size() < 3
-                                        && problem.message().contains("members that found a ring")))),
+                        () -> ring.stores()
+                                .allMatch(store -> store.diagnose().stream()
+                                        .allMatch(problem -> instances.size() < 3
+                                                && problem.message().contains("members that found a ring")))),
                 () -> ring.stores().map(Annulus::diagnose).toList().toString());
     }
 
