@@ -11,14 +11,17 @@ import io.annulus.ring.state.EvenRing;
 import io.annulus.ring.state.RingPeers;
 import io.annulus.ring.state.RingValue;
 import io.annulus.spi.metadata.Disposables;
+import io.annulus.spi.metadata.Holders;
 import io.annulus.spi.runtime.Cancellable;
 import io.annulus.spi.runtime.Sender;
+import io.annulus.support.peer.ClockRates;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
@@ -38,6 +41,9 @@ final class RivalRings {
 
     /** Above the other hashes that have a meaning in gossip. */
     private static final long STOOD_DOWN_MARK = 3;
+
+    /** Above every precedence, so that a restarted node waits until the leases of a ring that has stood down have run out. */
+    private static final long LEASES_MARK = Long.MAX_VALUE;
 
     private static final int MOST_ASKED = 16;
     private static final int MOST_NAMED = 5;
@@ -65,6 +71,9 @@ final class RivalRings {
 
     /** The rounds since {@link #wasListed} changed. */
     private int rounds;
+
+    /** The rounds for which a lease of this node's ring may still be valid, after it has stood down. */
+    private long leaseRounds;
 
     RivalRings(RingFormation formation) {
         this.peers = formation.peers();
@@ -100,6 +109,9 @@ final class RivalRings {
 
     /** Call it once a second. */
     void round(EvenRing ring) {
+        if (leaseRounds > 0 && --leaseRounds == 0) {
+            withhold(obstacle.orElseThrow());
+        }
         if (state == State.STOOD_DOWN || state == State.SERVING && DisposalSteps.hasLastingOwner(ring.value())) {
             return;
         }
@@ -154,7 +166,7 @@ final class RivalRings {
             serve();
         } else {
             withhold("Waiting for " + awaited.stream().limit(MOST_NAMED).toList()
-                    + ", which may hold a later ring. Start them, fix the network, or remove them from the seeds.");
+                    + ", which may hold a later ring, or leases of an earlier one. Start those that are down, fix the network, or remove them from the seeds.");
         }
     }
 
@@ -195,6 +207,7 @@ final class RivalRings {
             return;
         }
         if (PRECEDENCE.compare(theirs, own) > 0) {
+            leaseRounds = state == State.SERVING ? leaseSeconds(own) : 0;
             state = State.STOOD_DOWN;
             withhold("Another ring serves behind the same seeds, with " + from.node() + " at " + from.endpoint()
                     + ". It has replaced this node's ring, so this node serves nothing and keeps its data."
@@ -217,7 +230,14 @@ final class RivalRings {
 
     private void withhold(String why) {
         obstacle = Optional.of(why);
-        formation.withhold(why, state == State.STOOD_DOWN ? STOOD_DOWN_MARK : mark);
+        formation.withhold(why, state != State.STOOD_DOWN ? mark : leaseRounds > 0 ? LEASES_MARK : STOOD_DOWN_MARK);
+    }
+
+    private static long leaseSeconds(RingValue ring) {
+        Holders holders = new Holders(ring.agreed());
+        return holders.nodes().filter(List::isEmpty).isPresent()
+                ? 0
+                : ClockRates.atMost(TimeUnit.MINUTES.toMillis(holders.longestMinutesAt(Long.MAX_VALUE))) / 1_000;
     }
 
     private static Instant startOf(RingValue ring) {

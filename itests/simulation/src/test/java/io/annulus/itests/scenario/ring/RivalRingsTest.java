@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.annulus.api.Lease;
 import io.annulus.api.WriteOptions;
 import io.annulus.api.ring.RingState.Standing;
 import io.annulus.rig.sim.SimulatedRing;
@@ -81,6 +82,20 @@ class RivalRingsTest {
         OLD.forEach(this::assertStandsDown);
         ring.until("its readiness", () -> NEW.stream().allMatch(app::isReady));
         assertEquals("new", ring.get(4, "price"));
+    }
+
+    @Test
+    void andUntilItsLeasesHaveRunOut() {
+        replaceAll();
+        shutDown(NEW);
+        resume(OLD);
+        Lease earlier = ring.await(app.locks(1).leases().acquire("job", "old", Duration.ofSeconds(25), Duration.ofSeconds(40)))
+                .orElseThrow();
+
+        restart(NEW);
+
+        ring.until("the later ring", () -> NEW.stream().anyMatch(ring::serves));
+        assertFalse(earlier.isValid());
     }
 
     @Test
