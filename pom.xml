@@ -69,8 +69,9 @@
     <module>examples/camel-route</module>
     <module>examples/features</module>
     <module>embedded</module>
-    <module>testing/rig</module>
+    <module>testing/rig-sim</module>
     <module>itests/simulation</module>
+    <module>testing/rig</module>
     <module>itests/karaf</module>
     <module>integrations/spring-boot-starter</module>
     <module>benchmarks</module>
@@ -368,6 +369,11 @@
       <dependency>
         <groupId>io.annulus</groupId>
         <artifactId>annulus-rig</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.annulus</groupId>
+        <artifactId>annulus-rig-sim</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -53,7 +53,7 @@
     </dependency>
     <dependency>
       <groupId>io.annulus</groupId>
-      <artifactId>annulus-rig</artifactId>
+      <artifactId>annulus-rig-sim</artifactId>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>

@@ -11,25 +11,19 @@
 
   <artifactId>annulus-rig</artifactId>
   <name>Annulus :: Test rig</name>
-  <description>Simulated and real clusters and checked loads for the project's own tests and benchmarks. Internal.</description>
+  <description>Real clusters and checked loads for the project's own tests and benchmarks. Internal.</description>
 
   <properties>
     <maven.compiler.release>${annulus.karaf.java}</maven.compiler.release>
     <annulus.exempt>
       io/annulus/rig/artifact/**,
       io/annulus/rig/load/**,
-      io/annulus/rig/process/**,
-      io/annulus/rig/sim/WorldDriver.class
+      io/annulus/rig/process/**
     </annulus.exempt>
   </properties>
 
   <dependencies>
-    <!-- A module declares the one that it uses: the test kit for simulated nodes, the embedded node for real ones. -->
-    <dependency>
-      <groupId>io.annulus</groupId>
-      <artifactId>annulus-testkit</artifactId>
-      <scope>provided</scope>
-    </dependency>
+    <!-- A module that runs real nodes declares the embedded node. -->
     <dependency>
       <groupId>io.annulus</groupId>
       <artifactId>annulus-embedded</artifactId>
@@ -37,11 +31,7 @@
     </dependency>
     <dependency>
       <groupId>io.annulus</groupId>
-      <artifactId>annulus-simulator</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>info.picocli</groupId>
-      <artifactId>picocli</artifactId>
+      <artifactId>annulus-rig-sim</artifactId>
     </dependency>
     <dependency>
       <groupId>org.hdrhistogram</groupId>
