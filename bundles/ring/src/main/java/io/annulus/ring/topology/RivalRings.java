@@ -165,8 +165,9 @@ final class RivalRings {
         } else if (awaited.isEmpty()) {
             serve();
         } else {
-            withhold("Waiting for " + awaited.stream().limit(MOST_NAMED).toList()
-                    + ", which may hold a later ring, or leases of an earlier one. Start those that are down, fix the network, or remove them from the seeds.");
+            withhold(
+                    "Waiting for " + awaited.stream().limit(MOST_NAMED).toList()
+                            + ", which may hold a later ring, or leases of an earlier one. Start those that are down, fix the network, or remove them from the seeds.");
         }
     }
 

@@ -89,7 +89,8 @@ class RivalRingsTest {
         replaceAll();
         shutDown(NEW);
         resume(OLD);
-        Lease earlier = ring.await(app.locks(1).leases().acquire("job", "old", Duration.ofSeconds(25), Duration.ofSeconds(40)))
+        Lease earlier = ring.await(
+                        app.locks(1).leases().acquire("job", "old", Duration.ofSeconds(25), Duration.ofSeconds(40)))
                 .orElseThrow();
 
         restart(NEW);
