@@ -67,6 +67,13 @@ public final class KnownKeyspaces {
         known.set(next);
     }
 
+    /** Forgets a keyspace until it is served again. */
+    void forget(String keyspace) {
+        Map<String, KeyspaceQuorum> next = new TreeMap<>(known.current());
+        next.remove(keyspace);
+        known.set(next);
+    }
+
     /** All, in order of name. */
     Collection<KeyspaceQuorum> all() {
         return known.current().values();

@@ -34,6 +34,7 @@ public final class MissingKeyspaces {
                 served.missing().stream().map(KeyspaceQuorum::keyspace).toList();
         sinceNanos.keySet().retainAll(names);
         names.forEach(name -> sinceNanos.putIfAbsent(name, environment.now()));
+        names.stream().filter(this::isOverdue).forEach(served::forgetIfEmpty);
         problems = names.stream()
                 .filter(this::isOverdue)
                 .filter(hasLeftovers)

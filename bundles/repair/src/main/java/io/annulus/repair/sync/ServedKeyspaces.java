@@ -2,13 +2,16 @@ package io.annulus.repair.sync;
 
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.ring.KeyspaceQuorum;
+import io.annulus.api.ring.Token;
 import io.annulus.repair.RepairEnvironment;
 import io.annulus.spi.metadata.Generation;
 import io.annulus.spi.ring.AgreedValues;
 import io.annulus.spi.ring.RingKeyspaces;
 import io.annulus.spi.ring.WireName;
+import io.annulus.spi.runtime.Completion;
 import io.annulus.spi.storage.Table;
 import io.annulus.spi.storage.TableSpec;
+import io.annulus.spi.text.EscapedLog;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +19,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The keyspaces that this node serves, with their tables, and those that it does not. Owned by the event loop. */
 public final class ServedKeyspaces {
@@ -36,6 +41,8 @@ public final class ServedKeyspaces {
             return settings.name();
         }
     }
+
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(ServedKeyspaces.class));
 
     private final RepairEnvironment environment;
     private final KnownKeyspaces ever;
@@ -88,6 +95,37 @@ public final class ServedKeyspaces {
     /** Records the served keyspaces, because the ring may not define one whose configuration was missing at an upgrade. */
     public void remember() {
         ever.look(environment.keyspaces().get(), environment.agreed());
+    }
+
+    /** Forgets a keyspace that is neither served nor defined, if this node has no record of it. No job waits for it then. */
+    void forgetIfEmpty(String name) {
+        if (!isAbandoned(name)) {
+            return;
+        }
+        environment
+                .storage()
+                .openTable(new TableSpec(name, environment.versioning()))
+                .scan(
+                        new Token(0, 0),
+                        new Token(-1, -1),
+                        Optional.empty(),
+                        1,
+                        Completion.of(
+                                records -> {
+                                    if (records.isEmpty() && isAbandoned(name)) {
+                                        ever.forget(name);
+                                    }
+                                },
+                                failure -> LOG.debug(
+                                        "Keyspace {} cannot be read, so it may have records.", name, failure)));
+    }
+
+    private boolean isAbandoned(String name) {
+        return named(name).isEmpty()
+                && environment
+                        .ring()
+                        .filter(ring -> RingKeyspaces.rulesOut(ring, name))
+                        .isPresent();
     }
 
     public Optional<Served> named(String name) {

@@ -14,6 +14,7 @@ import io.annulus.ring.state.RingSteps;
 import io.annulus.ring.state.RingValue;
 import io.annulus.spi.message.MoveReply;
 import io.annulus.spi.metadata.Definitions;
+import io.annulus.spi.ring.RingKeyspaces;
 import io.annulus.support.peer.Majority;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -96,9 +97,7 @@ final class Progress {
         if (waitsForTheDead(ring)) {
             return Optional.of("a new owner was declared dead, so a new job is about to make these changes without it");
         }
-        return move.isSwitched()
-                ? readersOfOldOwners(ring, move, replies, nowNanos)
-                : lackingCopies(ring.value().layout(), replies);
+        return move.isSwitched() ? readersOfOldOwners(ring, move, replies, nowNanos) : lackingCopies(ring, replies);
     }
 
     /** Whether somebody who was declared dead is to copy something, as far as {@link #obstacle} has worked that out. */
@@ -131,7 +130,8 @@ final class Progress {
     }
 
     /** A member that is down keeps it from going on, unless it has nothing to copy. */
-    private Optional<String> lackingCopies(Layout layout, Map<RingMember, MoveReply> replies) {
+    private Optional<String> lackingCopies(EvenRing ring, Map<RingMember, MoveReply> replies) {
+        Layout layout = ring.value().layout();
         List<String> lacking = new ArrayList<>();
         copiers.forEach((keyspace, nodes) -> {
             for (NodeId node : nodes) {
@@ -150,11 +150,17 @@ final class Progress {
                             names(reply.get().lacking(), keyspace)
                                             || names(reply.get().complete(), keyspace)
                                     ? node + " is streaming '" + keyspace + "'" + problem(reply.get())
-                                    : node + " does not serve '" + keyspace + "'; run kv:doctor on that node");
+                                    : node + " does not serve '" + keyspace + "'; " + advice(ring, keyspace));
                 }
             }
         });
         return lacking.isEmpty() ? Optional.empty() : Optional.of(String.join(", ", lacking));
+    }
+
+    private static String advice(EvenRing ring, String keyspace) {
+        return RingKeyspaces.rulesOut(ring, keyspace)
+                ? "a member has its records, but the ring does not define it; run kv:keyspace-create, or kv:keyspace-drop if they are no longer needed"
+                : "run kv:doctor on that node";
     }
 
     private static String problem(MoveReply reply) {
