@@ -1,6 +1,7 @@
 package io.annulus.embedded;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -23,6 +24,16 @@ class AnnulusConfigTest {
         assertEquals(new Endpoint("127.0.0.1", 7800), config.node().endpoint());
         assertTrue(config.node().dataDirectory().isAbsolute());
         assertEquals(List.of(KeyspaceSettings.of("default", KeyspaceMode.CAUSAL, 3)), config.keyspaces());
+    }
+
+    /** Parsing all earlier keyspaces again for each key would take minutes for 200 of them. */
+    @Test
+    void aKeyParsesOnlyItsOwnKeyspace() {
+        AnnulusConfig first = config.with("annulus.keyspace-first/mode", "causal");
+
+        AnnulusConfig second = first.with("annulus.keyspace-second/mode", "causal");
+
+        assertSame(first.keyspaces().get(1), second.keyspaces().get(1));
     }
 
     @Test

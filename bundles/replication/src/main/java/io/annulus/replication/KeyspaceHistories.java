@@ -167,7 +167,13 @@ final class KeyspaceHistories {
     }
 
     private History history(String keyspace) {
-        Map<String, String> own = recorded().getOrDefault(keyspace, new TreeMap<>());
+        String prefix = keyspace + "/";
+        Map<String, String> own = new TreeMap<>();
+        recorded.current().forEach((key, value) -> {
+            if (key.startsWith(prefix)) {
+                own.put(key.substring(prefix.length()), value);
+            }
+        });
         Optional<String> mode = modes.apply(keyspace);
         // Without a record it is of the first release, unless this is its first file.
         History history =

@@ -4,11 +4,13 @@ import io.annulus.api.KeyspaceMode;
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.KeyspaceStorage;
 import io.annulus.support.config.keys.KeyspaceKeys;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** Converts between the values of a keyspace's file and {@link KeyspaceSettings}. */
@@ -21,6 +23,10 @@ public final class KeyspaceValues {
      * @throws IllegalArgumentException if the values have errors
      */
     public static KeyspaceSettings settings(String instance, Values values) {
+        return values.parsedKeyspaces().computeIfAbsent(instance, any -> parse(instance, values));
+    }
+
+    private static KeyspaceSettings parse(String instance, Values values) {
         values.validated();
         int copies = values.get(KeyspaceKeys.COPIES);
         return new KeyspaceSettings(
@@ -90,19 +96,25 @@ public final class KeyspaceValues {
      * @throws IllegalArgumentException if two have the same name
      */
     public static Configuration withKeyspaces(Configuration configuration, List<KeyspaceSettings> keyspaces) {
-        Configuration result = configuration.without(KeyspaceKeys.FILE);
+        Map<KeyspaceSettings, Map.Entry<String, Values>> known = new HashMap<>();
+        if (!keyspaces.isEmpty()) {
+            configuration
+                    .instances(KeyspaceKeys.FILE)
+                    .forEach((instance, values) ->
+                            known.putIfAbsent(settings(instance, values), Map.entry(instance, values)));
+        }
+        Map<String, Values> files =
+                new LinkedHashMap<>(configuration.without(KeyspaceKeys.FILE).files());
         Set<String> names = new HashSet<>();
         for (KeyspaceSettings keyspace : keyspaces) {
             if (!names.add(keyspace.name())) {
                 throw new IllegalArgumentException(
                         "The keyspace '" + keyspace.name() + "' is configured twice. Remove one of the two.");
             }
-            Map.Entry<String, Values> file = configuration.instances(KeyspaceKeys.FILE).entrySet().stream()
-                    .filter(known -> settings(known.getKey(), known.getValue()).equals(keyspace))
-                    .findFirst()
-                    .orElseGet(() -> Map.entry(keyspace.name(), of(keyspace)));
-            result = result.with(KeyspaceKeys.FILE.name(file.getKey()), file.getValue());
+            Map.Entry<String, Values> file =
+                    Optional.ofNullable(known.get(keyspace)).orElseGet(() -> Map.entry(keyspace.name(), of(keyspace)));
+            files.put(KeyspaceKeys.FILE.name(file.getKey()), file.getValue());
         }
-        return result;
+        return new Configuration(files);
     }
 }

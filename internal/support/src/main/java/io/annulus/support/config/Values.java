@@ -1,5 +1,6 @@
 package io.annulus.support.config;
 
+import io.annulus.api.KeyspaceSettings;
 import io.annulus.support.config.Doubts.Doubt;
 import io.annulus.support.config.Environment.Variable;
 import java.nio.file.Path;
@@ -12,6 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /**
@@ -54,6 +56,7 @@ public final class Values {
     private final Map<String, ?> properties;
     private final Map<String, Given> given;
     private final Findings findings;
+    private final Map<String, KeyspaceSettings> parsedKeyspaces = new ConcurrentHashMap<>();
 
     private Values(
             Schema schema, ConfigFile file, Map<String, ?> properties, Map<String, Given> given, Findings findings) {
@@ -346,6 +349,11 @@ public final class Values {
             throw new IllegalStateException(setting.key() + " belongs to " + setting.pid() + ", not " + schema.pid());
         }
         return setting.key();
+    }
+
+    /** The results of {@link KeyspaceValues#settings}, by instance. They are kept, because each change of a configuration reads all its keyspaces. */
+    Map<String, KeyspaceSettings> parsedKeyspaces() {
+        return parsedKeyspaces;
     }
 
     @Override
