@@ -39,6 +39,11 @@ final class EngineIntegrity implements Integrity {
 
     private boolean isFlushing;
 
+    /** The drops that were requested during a flush for others, and share the next one. */
+    private final List<Runnable> unprepared = new ArrayList<>();
+
+    private boolean isPreparing;
+
     EngineIntegrity(
             EngineParts parts,
             Fence fence,
@@ -124,8 +129,24 @@ final class EngineIntegrity implements Integrity {
     @Override
     public void prepareDrop(String table, Completion<RangeDrop> completion) {
         PreparedDrop drop = new PreparedDrop(parts, quarantine, store, opened(table));
-        // Without a flush, as on a full disk, it still drops what is in SSTables.
-        flush.get().onEnd(Completion.of(job -> drop.prepare(completion), failure -> drop.prepare(completion)));
+        unprepared.add(() -> drop.prepare(completion));
+        if (!isPreparing) {
+            flushForDrops();
+        }
+    }
+
+    private void flushForDrops() {
+        List<Runnable> taken = List.copyOf(unprepared);
+        unprepared.clear();
+        isPreparing = !taken.isEmpty();
+        if (isPreparing) {
+            Runnable flushed = () -> {
+                taken.forEach(Runnable::run);
+                flushForDrops();
+            };
+            // Without a flush, as on a full disk, they still drop what is in SSTables.
+            flush.get().onEnd(Completion.of(job -> flushed.run(), failure -> flushed.run()));
+        }
     }
 
     @Override
