@@ -134,7 +134,7 @@ class CopyFailureTest {
     }
 
     private static Movers filled(long seed) {
-        Movers movers = new Movers(seed).start();
+        Movers movers = new Movers(seed).defined().start();
         for (int i = 0; i < KEYS; i++) {
             movers.put(movers.nodes.get(i % 3), Movers.bytes("key " + i), SetVersioning.filled(1_000, i));
         }

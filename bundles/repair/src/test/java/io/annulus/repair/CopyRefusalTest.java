@@ -29,7 +29,7 @@ class CopyRefusalTest {
     private static final Duration LIMIT = Duration.ofMinutes(5);
     private static final KeyspaceQuorum THINGS = new KeyspaceQuorum(Movers.KEYSPACE, 3, 2, 2);
 
-    private final Movers movers = new Movers(Seeds.seed()).start();
+    private final Movers movers = new Movers(Seeds.seed()).defined().start();
     private final Set<ReplicaStatus> answers = EnumSet.noneOf(ReplicaStatus.class);
 
     @BeforeEach

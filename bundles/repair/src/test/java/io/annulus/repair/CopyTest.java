@@ -20,7 +20,7 @@ class CopyTest {
 
     private static final Duration LIMIT = Duration.ofMinutes(5);
 
-    private final Movers movers = new Movers(Seeds.seed()).start();
+    private final Movers movers = new Movers(Seeds.seed()).defined().start();
 
     @Test
     void whatAnyOwnerHasArrives() {

@@ -16,6 +16,8 @@ import io.annulus.simulator.fake.TestMembership;
 import io.annulus.simulator.fake.TestRing;
 import io.annulus.simulator.fake.TestRings;
 import io.annulus.spi.message.MoveReply;
+import io.annulus.spi.metadata.Definitions;
+import io.annulus.spi.ring.AgreedValues;
 import io.annulus.spi.ring.Movement;
 import io.annulus.spi.ring.RangeCopy;
 import io.annulus.spi.storage.TableSpec;
@@ -26,6 +28,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Three old owners, {@code n1} to {@code n3}, and a new one, {@code n4}, that is to copy the whole circle in four ranges. */
@@ -150,6 +153,13 @@ public final class Movers {
 
     public static byte[] bytes(String text) {
         return text.getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** Has the next rings define the keyspace, so that its ranges are streamed in batches. */
+    public Movers defined() {
+        ring = ring.agreeing(
+                new AgreedValues(new TreeMap<>(Map.of(Definitions.KEYSPACES.nameOf(KEYSPACE), "causal 3 2 2 0 0 0;"))));
+        return this;
     }
 
     /** Lets a movement begin, or changes it, on all nodes at once. */

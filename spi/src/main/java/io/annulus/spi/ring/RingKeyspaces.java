@@ -12,6 +12,7 @@ import io.annulus.spi.metadata.Definitions;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -55,6 +56,11 @@ public final class RingKeyspaces {
                 .map(name -> settingsOf(
                         ring, name, Definitions.KEYSPACES.get(agreed, name).orElseThrow()))
                 .toList();
+    }
+
+    /** Empty if the ring does not define it. */
+    public static Optional<KeyspaceSettings> named(Ring ring, String name) {
+        return Definitions.KEYSPACES.get(AgreedValues.of(ring), name).map(defined -> settingsOf(ring, name, defined));
     }
 
     public static boolean defines(Ring ring, String keyspace) {

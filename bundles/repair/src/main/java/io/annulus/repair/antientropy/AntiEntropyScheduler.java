@@ -25,6 +25,9 @@ public final class AntiEntropyScheduler {
     private static final int LOOKS_PER_HEALTH_CHECK = 10;
     private static final long NEW_MAPS_NANOS = 60_000_000_000L;
 
+    /** The least time between two plans, for each pair. A plan occupies the event loop, and a job changes the ring several times in a few seconds. */
+    private static final long REST_NANOS_PER_PAIR = 500_000;
+
     private final RepairEnvironment environment;
     private final KnownShares shares;
     private final Round.Means means;
@@ -34,6 +37,7 @@ public final class AntiEntropyScheduler {
     private Cancellable timer = () -> {};
     private long looks;
     private int plannedMaps;
+    private int plannedPairs;
     private long plannedNanos;
 
     public AntiEntropyScheduler(Copier copier, ServedKeyspaces served, KnownShares shares, MerkleTrees trees) {
@@ -104,7 +108,12 @@ public final class AntiEntropyScheduler {
         if (seconds == 0 || running.isPresent() && running.get().adopts(ring) && !areNewMapsDue(ring)) {
             return;
         }
+        if (running.isPresent() && environment.now() - plannedNanos < plannedPairs * REST_NANOS_PER_PAIR) {
+            running.get().suspend();
+            return;
+        }
         List<ArcPair> pairs = pairs(ring);
+        plannedPairs = pairs.size();
         plannedMaps = mapsOf(ring);
         plannedNanos = environment.now();
         means.health().expect(pairs, environment.now());

@@ -71,6 +71,7 @@ public final class Round {
     private int tries;
     private boolean isResting;
     private boolean isYielding;
+    private boolean isSuspended;
     private long notBeforeNanos;
     private long yieldEndNanos;
     private Cancellable timer = () -> {};
@@ -93,17 +94,27 @@ public final class Round {
 
     /** Takes a ring that changes nothing for this round. Any other needs {@link #continueWith}, which queues the skipped owners again. */
     boolean adopts(Ring next) {
-        boolean isUnchanged = new SettledArcs(ring).areUnchangedIn(next);
+        boolean isUnchanged = !isSuspended && new SettledArcs(ring).areUnchangedIn(next);
         if (isUnchanged) {
             ring = next;
         }
         return isUnchanged;
     }
 
+    /** Compares nothing until {@link #continueWith}, because its pairs are outdated. */
+    void suspend() {
+        isSuspended = true;
+        timer.cancel();
+        running.ifPresent(comparison -> todo.addFirst(comparison.pair()));
+        running.ifPresent(MerkleComparison::close);
+        running = Optional.empty();
+    }
+
     /** Continues under another ring, with those of its pairs that this round has not compared yet. */
     void continueWith(Ring next, List<ArcPair> pairs, Manner nextManner) {
         ring = next;
         manner = nextManner;
+        isSuspended = false;
         Predicate<ArcPair> isRunning =
                 pair -> running.isPresent() && running.get().pair().id().equals(pair.id());
         if (pairs.stream().noneMatch(isRunning)) {
@@ -203,7 +214,7 @@ public final class Round {
     }
 
     private boolean isIdle() {
-        return !over && running.isEmpty() && !isResting;
+        return !over && !isSuspended && running.isEmpty() && !isResting;
     }
 
     private void begin(ArcPair pair) {

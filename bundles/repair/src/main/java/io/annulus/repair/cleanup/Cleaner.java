@@ -14,14 +14,18 @@ import io.annulus.repair.sync.ServedKeyspaces;
 import io.annulus.repair.sync.ServedKeyspaces.Served;
 import io.annulus.spi.directory.MembershipRecord;
 import io.annulus.spi.message.HandoverReply;
+import io.annulus.spi.ring.FeatureLevel;
 import io.annulus.spi.ring.Movement;
 import io.annulus.spi.runtime.Cancellable;
 import io.annulus.spi.runtime.Completion;
+import io.annulus.spi.storage.TableFigures;
 import io.annulus.spi.storage.TableSpec;
 import io.annulus.support.loop.Backoff;
 import io.annulus.support.peer.PendingRequests;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,12 +34,19 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Drops the data of arcs that this node no longer owns: one {@link Cleanup} at a time, after each ring change and each start, until
- * none is left. It keeps no progress, because the leftovers themselves say what is still to do. Owned by the event loop.
+ * Drops the data of arcs that this node no longer owns: one {@link Cleanup} for each keyspace, after each ring change and each start, until
+ * none is left. Small keyspaces are searched and prepared together, so that they share their flushes, and a few are handed over at a time.
+ * It keeps no progress, because the leftovers themselves say what is still to do. Owned by the event loop.
  */
 public final class Cleaner {
 
     private static final long LOOK_MILLIS = 1_000;
+
+    /** The most data of the keyspaces that are cleaned up together. A prepared drop restricts compaction, so it must not wait long. */
+    private static final long SMALL_BYTES = 128 << 20;
+
+    /** Each has one scan in flight while it searches. */
+    private static final int MOST_TOGETHER = 256;
 
     /** The pause after an attempt that dropped nothing. */
     private static final Backoff PAUSE = new Backoff(1_000, 256_000);
@@ -61,7 +72,7 @@ public final class Cleaner {
     /** The pending arcs of each keyspace that has had no attempt since the ring changed. Only for the status. */
     private final Map<String, Integer> foundEarlier = new TreeMap<>();
 
-    private Optional<Cleanup> running = Optional.empty();
+    private final List<Cleanup> running = new ArrayList<>();
 
     /** The ring at the last look, for which {@link #attempts} hold. */
     private Optional<Ring> lastRing = Optional.empty();
@@ -91,13 +102,13 @@ public final class Cleaner {
 
     public void close() {
         timer.cancel();
-        running.ifPresent(Cleanup::close);
+        running.forEach(Cleanup::close);
     }
 
     public CleanupStatus status() {
         Map<String, Integer> pending = new TreeMap<>(foundEarlier);
         attempts.forEach((keyspace, last) -> pending.put(keyspace, last.pending()));
-        running.ifPresent(cleanup -> pending.merge(cleanup.keyspace(), cleanup.pending(), Math::max));
+        running.forEach(cleanup -> pending.merge(cleanup.keyspace(), cleanup.pending(), Math::max));
         String problem = attempts.values().stream()
                 .map(Attempt::problem)
                 .filter(text -> !text.isEmpty() && areAttemptsCurrent())
@@ -118,10 +129,10 @@ public final class Cleaner {
     private void look() {
         timer = environment.atNextTick(LOOK_MILLIS, this::look);
         widest.look(environment.keyspaces().get(), environment.agreed());
-        if (running.isPresent() && !running.get().isCurrent()) {
-            foundEarlier.merge(running.get().keyspace(), running.get().pending(), Math::max);
-            running.get().close();
-            running = Optional.empty();
+        if (!running.stream().allMatch(Cleanup::isCurrent)) {
+            running.forEach(cleanup -> foundEarlier.merge(cleanup.keyspace(), cleanup.pending(), Math::max));
+            running.forEach(Cleanup::close);
+            running.clear();
         }
         // An interrupted job will reuse what it has streamed.
         Optional<Ring> ring = environment.handoverRing().filter(now -> !now.hasInterruptedJob());
@@ -147,11 +158,16 @@ public final class Cleaner {
                     && attempts.values().stream().allMatch(Attempt::isClean)) {
                 record.noteHandedOver(ring.get());
             }
-            keyspaces.stream()
+            List<KeyspaceSettings> due = keyspaces.stream()
                     .filter(keyspace -> isDue(keyspace.name()))
-                    .findFirst()
-                    .ifPresentOrElse(
-                            keyspace -> begin(ring.get(), keyspace.settings()), () -> searchOne(ring.get(), unserved));
+                    .limit(MOST_TOGETHER)
+                    .map(Served::settings)
+                    .toList();
+            if (due.isEmpty()) {
+                searchOne(ring.get(), unserved);
+            } else {
+                begin(ring.get(), due);
+            }
         }
     }
 
@@ -162,7 +178,9 @@ public final class Cleaner {
                 .findFirst()
                 .ifPresent(keyspace -> {
                     environment.storage().openTable(new TableSpec(keyspace.keyspace(), environment.versioning()));
-                    begin(ring, KeyspaceSettings.of(keyspace.keyspace(), KeyspaceMode.CAUSAL, keyspace.copies()));
+                    begin(
+                            ring,
+                            List.of(KeyspaceSettings.of(keyspace.keyspace(), KeyspaceMode.CAUSAL, keyspace.copies())));
                 });
     }
 
@@ -171,29 +189,64 @@ public final class Cleaner {
         return last == null || !last.isClean() && environment.now() - last.nextNanos() >= 0;
     }
 
+    /** Begins with the first keyspace, and with as many of the next as are small together. */
+    private void begin(Ring ring, List<KeyspaceSettings> due) {
+        Map<String, Long> sizes = environment.storage().figures().tables().stream()
+                .collect(Collectors.toMap(TableFigures::name, table -> table.liveBytes() + table.memtableBytes()));
+        long bytes = 0;
+        for (KeyspaceSettings settings : due) {
+            bytes += sizes.getOrDefault(settings.name(), 0L);
+            if (bytes > SMALL_BYTES && !running.isEmpty()) {
+                break;
+            }
+            boolean isServed = served.named(settings.name()).isPresent();
+            running.add(
+                    new Cleanup(environment, requests, ring, settings, isServed, bytes <= SMALL_BYTES, this::changed));
+        }
+        Map<Cleanup, List<KeyspaceRange>> foreign = new LinkedHashMap<>();
+        running.forEach(cleanup -> foreign.put(cleanup, foreign(ring, cleanup.settings())));
+        // Doubts about arcs that were given away; one that cannot be removed now only keeps being reported.
+        environment
+                .doubts()
+                .remove(
+                        foreign.values().stream().flatMap(List::stream).toList(),
+                        Completion.of(removed -> {}, failure -> {}));
+        foreign.forEach(Cleanup::start);
+    }
+
     /**
      * Only the ring gives arcs away. A smaller N in the configuration does not, because other nodes may still read from this one, and
      * a typing error must not cost copies.
      */
-    private void begin(Ring ring, KeyspaceSettings settings) {
+    private List<KeyspaceRange> foreign(Ring ring, KeyspaceSettings settings) {
         KeyspaceSettings kept = KeyspaceSettings.of(
                 settings.name(), settings.mode(), Math.max(settings.copies(), widest.copiesOf(settings.name())));
-        List<KeyspaceRange> foreign = LeftoverSearch.foreign(settings.name(), shares.of(ring, kept));
-        // Doubts about arcs that were given away; one that cannot be removed now only keeps being reported.
-        environment.doubts().remove(foreign, Completion.of(removed -> {}, failure -> {}));
-        running = Optional.of(new Cleanup(
-                environment,
-                requests,
-                ring,
-                settings,
-                served.named(settings.name()).isPresent(),
-                this::ended));
-        running.get().start(foreign);
+        return LeftoverSearch.foreign(settings.name(), shares.of(ring, kept));
+    }
+
+    private void changed(Cleanup cleanup) {
+        if (!cleanup.isWaiting()) {
+            ended(cleanup);
+        }
+        if (running.isEmpty()) {
+            timer.cancel();
+            timer = environment.loop().schedule(0, this::look);
+        } else if (running.stream().filter(Cleanup::isHandingOver).count() < parallelHandovers()) {
+            running.stream().filter(Cleanup::isWaiting).findFirst().ifPresent(Cleanup::handOver);
+        }
+    }
+
+    /** An owner of the last release gives a handover up when the next one of this node begins. */
+    private int parallelHandovers() {
+        return lastRing.filter(ring -> ring.featureLevel() >= FeatureLevel.FIFTH)
+                        .isPresent()
+                ? environment.config().parallelRanges()
+                : 1;
     }
 
     /** A drop is followed by one more search, for records that arrived too late for it. */
     private void ended(Cleanup cleanup) {
-        running = Optional.empty();
+        running.remove(cleanup);
         dropped += cleanup.dropped().size();
         foundEarlier.remove(cleanup.keyspace());
 
@@ -206,7 +259,5 @@ public final class Cleaner {
         attempts.put(
                 cleanup.keyspace(),
                 new Attempt(cleanup.isServed(), cleanup.pending(), cleanup.problem(), isClean, inVain, nextNanos));
-        timer.cancel();
-        timer = environment.loop().schedule(0, this::look);
     }
 }

@@ -7,9 +7,11 @@ import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.RingMember;
 import io.annulus.repair.RepairEnvironment;
 import io.annulus.repair.sync.Ownership;
+import io.annulus.repair.sync.TransferRanges;
 import io.annulus.spi.message.HandoverReply;
 import io.annulus.spi.metadata.SettledArcs;
 import io.annulus.spi.repair.RangeDrop;
+import io.annulus.spi.ring.FeatureLevel;
 import io.annulus.spi.ring.Movement;
 import io.annulus.spi.ring.RingKeyspaces;
 import io.annulus.spi.runtime.Completion;
@@ -50,6 +52,8 @@ final class Cleanup {
         SEARCHING,
         /** It waits for the storage to prepare the drop. */
         PREPARING,
+        /** The drop is prepared, and it waits for its turn. */
+        WAITING,
         /** The owners copy what they lack. */
         HANDING_OVER,
         /** It has ended, or was closed. */
@@ -61,7 +65,8 @@ final class Cleanup {
     private final Ring ring;
     private final KeyspaceSettings keyspace;
     private final boolean isServed;
-    private final Consumer<Cleanup> ended;
+    private final boolean isSmall;
+    private final Consumer<Cleanup> changed;
     private final Deque<KeyspaceRange> todo = new ArrayDeque<>();
     private final List<KeyspaceRange> confirmed = new ArrayList<>();
     private final List<Handover> handovers = new ArrayList<>();
@@ -69,25 +74,29 @@ final class Cleanup {
     private Phase phase = Phase.SEARCHING;
     private Optional<RangeDrop> drop = Optional.empty();
     private List<KeyspaceRange> dropped = List.of();
-    private final long beganNanos;
+    private long beganNanos;
     private int found;
     private String problem = "";
 
-    /** @param ended is told of the end, unless it is closed before */
+    /**
+     * @param isSmall whether the table is so small that all its arcs are handed over in one step
+     * @param changed is told when it {@linkplain #isWaiting waits} and when it has ended, unless it is closed before
+     */
     Cleanup(
             RepairEnvironment environment,
             PendingRequests<HandoverReply> requests,
             Ring ring,
             KeyspaceSettings keyspace,
             boolean isServed,
-            Consumer<Cleanup> ended) {
+            boolean isSmall,
+            Consumer<Cleanup> changed) {
         this.environment = environment;
         this.requests = requests;
         this.ring = ring;
         this.keyspace = keyspace;
         this.isServed = isServed;
-        this.ended = ended;
-        this.beganNanos = environment.now();
+        this.isSmall = isSmall;
+        this.changed = changed;
     }
 
     /** @param foreign the ranges that this node does not own */
@@ -107,8 +116,20 @@ final class Cleanup {
         return keyspace.name();
     }
 
+    KeyspaceSettings settings() {
+        return keyspace;
+    }
+
     boolean isServed() {
         return isServed;
+    }
+
+    boolean isWaiting() {
+        return phase == Phase.WAITING;
+    }
+
+    boolean isHandingOver() {
+        return phase == Phase.HANDING_OVER;
     }
 
     /** Whether the ring and this node's place in it are still the same. */
@@ -154,7 +175,14 @@ final class Cleanup {
             return;
         }
         drop = Optional.of(ready);
+        phase = Phase.WAITING;
+        changed.accept(this);
+    }
+
+    /** Gives it its turn. */
+    void handOver() {
         phase = Phase.HANDING_OVER;
+        beganNanos = environment.now();
         handOverNext();
     }
 
@@ -166,12 +194,7 @@ final class Cleanup {
             return;
         }
         List<KeyspaceRange> arcs = Stream.generate(todo::remove)
-                .limit(
-                        environment.isStopping(
-                                        environment.self(),
-                                        environment.membership().self().storeId())
-                                ? todo.size()
-                                : 1)
+                .limit(isSmall || isStopping() ? todo.size() : 1)
                 .toList();
         Steps owners = new Steps();
         rangesByOwner(arcs).forEach((owner, ranges) -> handOver(owner, ranges, owners.add()));
@@ -183,16 +206,31 @@ final class Cleanup {
         });
     }
 
-    /** Each range costs round trips, so arcs are joined if their owner also has those in between. */
+    private boolean isStopping() {
+        return environment.isStopping(
+                environment.self(), environment.membership().self().storeId());
+    }
+
+    /**
+     * Each range costs round trips, so an owner gets one for all its arcs, with {@linkplain TransferRanges gaps}. An owner of the last release
+     * knows no gaps, so below level 5 arcs are joined only if it has those in between, and this node has none.
+     */
     private Map<RingMember, Deque<KeyspaceRange>> rangesByOwner(List<KeyspaceRange> arcs) {
+        boolean mayHaveGaps = ring.featureLevel() >= FeatureLevel.FIFTH && TransferRanges.isDefined(ring, keyspace);
         Map<RingMember, Deque<KeyspaceRange>> byOwner = new LinkedHashMap<>();
         for (KeyspaceRange arc : arcs) {
             for (RingMember owner : ownersOf(arc)) {
                 Deque<KeyspaceRange> ranges = byOwner.computeIfAbsent(owner, any -> new ArrayDeque<>());
                 boolean isJoined = !ranges.isEmpty()
                         && Movement.of(ring).isEmpty()
-                        && Ownership.keeps(
-                                ring, owner.node(), keyspace, ranges.getLast().last(), arc.first());
+                        && (mayHaveGaps
+                                || isStopping()
+                                        && Ownership.keeps(
+                                                ring,
+                                                owner.node(),
+                                                keyspace,
+                                                ranges.getLast().last(),
+                                                arc.first()));
                 ranges.add(
                         isJoined
                                 ? new KeyspaceRange(
@@ -257,6 +295,6 @@ final class Cleanup {
 
     private void end() {
         close();
-        ended.accept(this);
+        changed.accept(this);
     }
 }

@@ -14,7 +14,7 @@ import io.annulus.support.peer.PendingRequests;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** A former owner's side of a handover: asks one owner until it has copied what it lacks of one arc. Owned by the event loop. */
+/** A former owner's side of a handover: asks one owner until it has copied what it lacks of one range. Owned by the event loop. */
 final class Handover {
 
     private static final int MOST_FAILURES = 5;

@@ -1,33 +1,37 @@
 package io.annulus.repair.cleanup;
 
+import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.admin.KeyspaceRange;
 import io.annulus.api.cluster.NodeId;
 import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.RingMember;
 import io.annulus.repair.RepairEnvironment;
 import io.annulus.repair.sync.Copier;
+import io.annulus.repair.sync.MovingArcs;
 import io.annulus.repair.sync.RangeTransfer;
 import io.annulus.repair.sync.ServedKeyspaces;
 import io.annulus.repair.sync.ServedKeyspaces.Served;
 import io.annulus.repair.sync.SourceCopy;
+import io.annulus.repair.sync.TransferRanges;
 import io.annulus.spi.directory.LateCopies;
 import io.annulus.spi.loop.Budget;
 import io.annulus.spi.message.HandoverReply;
 import io.annulus.spi.message.HandoverRequest;
 import io.annulus.spi.message.ReplicaStatus;
 import io.annulus.spi.metadata.Links;
+import io.annulus.spi.metadata.SettledArcs;
 import io.annulus.spi.repair.Span;
 import io.annulus.spi.runtime.Cancellable;
 import io.annulus.spi.runtime.Completion;
 import io.annulus.spi.runtime.Sender;
 import io.annulus.support.scan.Pacer;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /**
  * An owner's side of a handover: copies from a former owner what this node lacks of a range. The former owner delivers records with old
- * siblings itself, once it has checked them. One handover at a time for each former owner. Owned by the event loop.
+ * siblings itself, once it has checked them. One handover at a time for each former owner and keyspace. Owned by the event loop.
  */
 public final class HandoverHandler {
 
@@ -37,10 +41,21 @@ public final class HandoverHandler {
     private final RepairEnvironment environment;
     private final Copier upkeep;
     private final ServedKeyspaces served;
-    private final Map<NodeId, Pull> pulls = new TreeMap<>();
+    private final MovingArcs moving = new MovingArcs();
+    private final Map<Origin, Pull> pulls = new LinkedHashMap<>();
 
-    /** Whether {@link LateCopies} covers what an earlier incarnation of this node has copied. */
-    private boolean hasNoted;
+    /** Counts the handovers that were given up with records that {@link LateCopies} may not cover. The first stands for earlier incarnations. */
+    private long abandoned = 1;
+
+    /** How many of them it covers. */
+    private long noted;
+
+    private record Origin(NodeId node, String keyspace) {
+
+        static Origin of(Sender from, HandoverRequest request) {
+            return new Origin(from.node(), request.range().keyspace());
+        }
+    }
 
     public HandoverHandler(Copier upkeep, ServedKeyspaces served) {
         this.environment = upkeep.environment();
@@ -56,16 +71,18 @@ public final class HandoverHandler {
         Optional<Served> keyspace = served.named(range.keyspace());
         if (keyspace.isEmpty()) {
             reply(from, request, ReplicaStatus.UNKNOWN_KEYSPACE);
-        } else if (!isCurrent(from, request)
-                || !environment
-                        .settledArcs()
-                        .orElseThrow()
-                        .include(range.first(), keyspace.get().settings())
-                || !environment.isAdmitted(keyspace.get().settings(), range.first(), range.last())) {
-            reply(from, request, ReplicaStatus.WRONG_EPOCH);
-        } else {
-            pullFor(from, request).goOn(from, request, keyspace.get());
+            return;
         }
+        KeyspaceSettings settings = keyspace.get().settings();
+        environment
+                .settledArcs()
+                .filter(settled -> isCurrent(from, request) && settled.include(range.first(), settings))
+                .map(SettledArcs::since)
+                .map(ring -> moving.within(ring, ring.epoch(), range, from.node(), environment.self()))
+                .filter(ranges -> ranges.areAdmitted(environment, settings))
+                .ifPresentOrElse(
+                        ranges -> pullFor(from, request).goOn(from, request, keyspace.get(), ranges),
+                        () -> reply(from, request, ReplicaStatus.WRONG_EPOCH));
     }
 
     /** Gives up the handovers whose ring has changed: what they copy from now on proves nothing. */
@@ -81,14 +98,14 @@ public final class HandoverHandler {
 
     /** A handover begins under the sender's epoch. From then on each side checks its own ring, so the epochs may differ. */
     private boolean isCurrent(Sender from, HandoverRequest request) {
-        Pull known = pulls.get(from.node());
+        Pull known = pulls.get(Origin.of(from, request));
         return known != null && known.request.handover() == request.handover()
                 ? known.isCurrent()
                 : environment.handoverRing().map(Ring::epoch).equals(Optional.of(request.ringEpoch()));
     }
 
     private Pull pullFor(Sender from, HandoverRequest request) {
-        Pull known = pulls.get(from.node());
+        Pull known = pulls.get(Origin.of(from, request));
         if (known != null && known.request.handover() == request.handover()) {
             return known;
         }
@@ -96,7 +113,7 @@ public final class HandoverHandler {
             known.close();
         }
         Pull pull = new Pull(from, request);
-        pulls.put(from.node(), pull);
+        pulls.put(Origin.of(from, request), pull);
         return pull;
     }
 
@@ -133,7 +150,7 @@ public final class HandoverHandler {
             return environment.mayHandOverSince(since);
         }
 
-        void goOn(Sender from, HandoverRequest latest, Served keyspace) {
+        void goOn(Sender from, HandoverRequest latest, Served keyspace, TransferRanges ranges) {
             request = latest;
             timer.cancel();
             long running = pulls.values().stream()
@@ -148,7 +165,8 @@ public final class HandoverHandler {
                 if (pass.isEmpty()) {
                     Copier copier = copierFor(from, since.epoch());
                     pass = Optional.of(new RangeTransfer(
-                            copier, keyspace, source, RangeTransfer.Purpose.HANDOVER, end -> ended(from)));
+                                    copier, keyspace, source, RangeTransfer.Purpose.HANDOVER, end -> ended(from))
+                            .within(ranges));
                     pass.get().start();
                 }
             }
@@ -172,15 +190,16 @@ public final class HandoverHandler {
         }
 
         private void confirm(Sender from) {
-            if (hasNoted && !hasUnnotedRecords || !Links.existIn(environment.agreed())) {
+            if (noted == abandoned && !hasUnnotedRecords || !Links.existIn(environment.agreed())) {
                 reply(from, request, ReplicaStatus.DONE);
                 return;
             }
+            long covered = abandoned;
             LateCopies.note(
                     environment.storage().system(),
                     Completion.of(
                             stored -> {
-                                hasNoted = true;
+                                noted = Math.max(noted, covered);
                                 hasUnnotedRecords = false;
                                 reply(from, request, isCurrent() ? ReplicaStatus.DONE : ReplicaStatus.FAILED);
                             },
@@ -188,7 +207,7 @@ public final class HandoverHandler {
         }
 
         void close() {
-            hasNoted &= pass.isEmpty() && !hasUnnotedRecords;
+            abandoned += pass.isPresent() || hasUnnotedRecords ? 1 : 0;
             timer.cancel();
             pass.ifPresent(RangeTransfer::close);
         }

@@ -9,10 +9,9 @@ import io.annulus.spi.ring.RangeCopy;
 import io.annulus.spi.runtime.Completion;
 import io.annulus.spi.storage.Entry;
 import io.annulus.support.loop.Completions;
-import java.util.ArrayDeque;
+import io.annulus.support.scan.SparseScan;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 
@@ -22,10 +21,10 @@ final class LeftoverSearch {
     private final RepairEnvironment environment;
     private final int arcBits;
     private final Completion<List<KeyspaceRange>> completion;
-    private final Deque<KeyspaceRange> rest;
+    private final List<KeyspaceRange> foreign;
     private final List<KeyspaceRange> found = new ArrayList<>();
 
-    /** @param foreign ranges of whole arcs */
+    /** @param foreign sorted ranges of whole arcs */
     LeftoverSearch(
             RepairEnvironment environment,
             int arcBits,
@@ -34,7 +33,7 @@ final class LeftoverSearch {
         this.environment = environment;
         this.arcBits = arcBits;
         this.completion = completion;
-        this.rest = new ArrayDeque<>(foreign);
+        this.foreign = foreign;
     }
 
     /** The rest of the circle beside a node's shares. */
@@ -48,32 +47,34 @@ final class LeftoverSearch {
     }
 
     void start() {
-        if (rest.isEmpty()) {
+        if (foreign.isEmpty()) {
             completion.onResult(found);
-            return;
+        } else {
+            searchFrom(foreign.get(0).first());
         }
-        KeyspaceRange range = rest.remove();
-        environment
-                .integrity()
-                .remains(
-                        range.keyspace(),
-                        range.first(),
-                        range.last(),
-                        Optional.empty(),
-                        1,
-                        Completions.then(completion, entries -> take(range, entries)));
     }
 
-    private void take(KeyspaceRange range, List<Entry> entries) {
+    private void searchFrom(Token from) {
+        KeyspaceRange last = foreign.get(foreign.size() - 1);
+        new SparseScan(environment.loop(), environment.remainsOf(last.keyspace()), foreign)
+                .read(
+                        from,
+                        last.last(),
+                        Optional.empty(),
+                        1,
+                        Completions.then(completion, entries -> take(last, entries)));
+    }
+
+    private void take(KeyspaceRange last, List<Entry> entries) {
         if (!entries.isEmpty()) {
             int arc = entries.get(0).token().arc(arcBits);
             TokenPrefix prefix = new TokenPrefix(arcBits, arc);
-            found.add(new KeyspaceRange(range.keyspace(), prefix.first(), prefix.last()));
-            if (prefix.last().compareTo(range.last()) < 0) {
-                rest.addFirst(
-                        new KeyspaceRange(range.keyspace(), new TokenPrefix(arcBits, arc + 1).first(), range.last()));
+            found.add(new KeyspaceRange(last.keyspace(), prefix.first(), prefix.last()));
+            if (prefix.last().compareTo(last.last()) < 0) {
+                environment.loop().execute(() -> searchFrom(new TokenPrefix(arcBits, arc + 1).first()));
+                return;
             }
         }
-        environment.loop().execute(this::start);
+        environment.loop().execute(() -> completion.onResult(found));
     }
 }

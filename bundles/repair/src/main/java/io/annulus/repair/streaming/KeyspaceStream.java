@@ -6,12 +6,15 @@ import io.annulus.api.ring.RingMember;
 import io.annulus.api.storage.Durability;
 import io.annulus.repair.RepairEnvironment;
 import io.annulus.repair.sync.KnownShares;
+import io.annulus.repair.sync.RangeBatch;
 import io.annulus.repair.sync.RangeTask;
 import io.annulus.repair.sync.ServedKeyspaces.Served;
+import io.annulus.repair.sync.TransferRanges;
 import io.annulus.spi.repair.StaleRecords;
 import io.annulus.spi.ring.RangeCopy;
 import io.annulus.support.loop.Steps;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Deque;
 import java.util.HashMap;
@@ -27,7 +30,7 @@ final class KeyspaceStream {
     private final Served keyspace;
     private final List<RangeCopy> ranges;
     private final Copied copied;
-    private final Deque<RangeTask> open = new ArrayDeque<>();
+    private final Deque<RangeBatch> open = new ArrayDeque<>();
     private final RepairEnvironment environment;
 
     /** The place of a task among those of its range, of which there are several once it was split. */
@@ -51,15 +54,21 @@ final class KeyspaceStream {
         this.ranges = ranges;
         this.copied = copied;
         long generation = environment.storage().identity().generation();
+        List<RangeTask> tasks = new ArrayList<>();
         for (int i = 0; i < ranges.size(); i++) {
             if (!copied.contains(i)) {
                 RangeTask task = new RangeTask(keyspace, i, ranges.get(i), environment);
                 Steps range = new Steps();
                 parts.put(task, new Part(range, range.add()));
-                open.add(task);
+                tasks.add(task);
                 range.then(() ->
                         copied.add(task.index(), keyspace.settings().durability() == Durability.SYNCED, generation));
             }
+        }
+        if (tasks.size() > 1 && TransferRanges.isDefined(ring, keyspace.settings())) {
+            open.add(new RangeBatch(tasks));
+        } else {
+            tasks.forEach(task -> open.add(new RangeBatch(List.of(task))));
         }
     }
 
@@ -131,35 +140,52 @@ final class KeyspaceStream {
         return copied.count();
     }
 
-    /** Takes the next range of which something can be copied now; it is to be given back. */
-    Optional<RangeTask> take(long nanos, Predicate<RingMember> isUp) {
-        for (Iterator<RangeTask> tasks = open.iterator(); sweep.isEmpty() && tasks.hasNext(); ) {
-            RangeTask task = tasks.next();
-            if (task.next(nanos, isUp).isPresent()) {
-                tasks.remove();
-                return Optional.of(task);
+    /** Takes the next ranges of which something can be copied now; they are to be given back. */
+    Optional<RangeBatch> take(long nanos, Predicate<RingMember> isUp) {
+        for (Iterator<RangeBatch> batches = open.iterator(); sweep.isEmpty() && batches.hasNext(); ) {
+            RangeBatch batch = batches.next();
+            if (batch.next(nanos, isUp).isPresent()) {
+                batches.remove();
+                return Optional.of(batch);
             }
         }
         return Optional.empty();
     }
 
-    /** Puts a range back before all others, split if need be, unless it is done; says whether it is. */
-    boolean giveBack(RangeTask task, Predicate<RingMember> isGone) {
-        boolean isDone = isDone(task, isGone);
-        if (!isDone) {
-            Part whole = parts.remove(task);
-            for (RangeTask part : task.parts()) {
-                parts.put(part, new Part(whole.range(), whole.range().add()));
-                open.addFirst(part);
+    /** Puts the ranges that are not done back before all others, divided if need be; says whether any are done. */
+    boolean giveBack(RangeBatch batch, Predicate<RingMember> isGone) {
+        boolean hasDone = batch.tasks().removeIf(task -> isDone(task, isGone));
+        if (batch.tasks().size() == 1) {
+            split(batch.tasks().get(0));
+        } else {
+            List<RangeBatch> smaller = batch.parts();
+            for (int i = smaller.size() - 1; i >= 0; i--) {
+                open.addFirst(smaller.get(i));
             }
-            whole.ended().run();
         }
-        return isDone;
+        return hasDone;
+    }
+
+    private void split(RangeTask task) {
+        Part whole = parts.remove(task);
+        for (RangeTask part : task.parts()) {
+            parts.put(part, new Part(whole.range(), whole.range().add()));
+            open.addFirst(new RangeBatch(List.of(part)));
+        }
+        whole.ended().run();
     }
 
     /** Notes the ranges that are done by now, because an owner is gone or their doubt is stored; says whether there were any. */
     boolean settle(Predicate<RingMember> isGone) {
-        return sweep.isEmpty() && open.removeIf(task -> isDone(task, isGone));
+        if (sweep.isPresent()) {
+            return false;
+        }
+        boolean hasDone = false;
+        for (RangeBatch batch : open) {
+            hasDone |= batch.tasks().removeIf(task -> isDone(task, isGone));
+        }
+        open.removeIf(batch -> batch.tasks().isEmpty());
+        return hasDone;
     }
 
     private boolean isDone(RangeTask task, Predicate<RingMember> isGone) {
@@ -175,6 +201,7 @@ final class KeyspaceStream {
         return sweep.map(StaleRecords.Sweep::problem)
                 .filter(problem -> !problem.isEmpty())
                 .or(() -> open.stream()
+                        .flatMap(batch -> batch.tasks().stream())
                         .flatMap(task -> task.problem(isUp).stream())
                         .findFirst())
                 .or(() -> awaitedRepair()

@@ -3,7 +3,9 @@ package io.annulus.repair.streaming;
 import io.annulus.api.ring.Ring;
 import io.annulus.repair.RepairEnvironment;
 import io.annulus.repair.sync.Copier;
-import io.annulus.repair.sync.RangeTask;
+import io.annulus.repair.sync.KnownShares;
+import io.annulus.repair.sync.MovingArcs;
+import io.annulus.repair.sync.RangeBatch;
 import io.annulus.repair.sync.RangeTransfer;
 import io.annulus.repair.sync.ServedKeyspaces;
 import io.annulus.repair.sync.ServedKeyspaces.Served;
@@ -11,7 +13,6 @@ import io.annulus.repair.sync.SourceCopy;
 import io.annulus.spi.loop.Budget;
 import io.annulus.spi.ring.Movement;
 import io.annulus.spi.ring.RangeCopy;
-import io.annulus.spi.ring.StoreRing;
 import io.annulus.spi.runtime.Cancellable;
 import io.annulus.support.scan.Pacer;
 import java.util.BitSet;
@@ -19,7 +20,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -36,9 +39,11 @@ public final class StreamSession {
     private final ProgressStore store;
     private final Copier copier;
     private final Absences absences;
+    private final KnownShares shares;
+    private final MovingArcs moving = new MovingArcs();
     private final Map<String, Copied> copied;
     private final Map<String, KeyspaceStream> keyspaces = new TreeMap<>();
-    private final Map<RangeTransfer, RangeTask> passes = new LinkedHashMap<>();
+    private final Map<RangeTransfer, RangeBatch> passes = new LinkedHashMap<>();
     private Ring ring;
     private Cancellable timer = () -> {};
 
@@ -47,6 +52,7 @@ public final class StreamSession {
         this.served = served;
         this.store = store;
         this.ring = ring;
+        this.shares = new KnownShares(environment.self());
         this.absences = new Absences(environment, environment.config().absentMillis() * 1_000_000L);
         Optional<Progress> kept = store.read(movement.id());
         this.copied = new TreeMap<>(kept.map(Progress::keyspaces).orElse(Map.of()));
@@ -101,8 +107,9 @@ public final class StreamSession {
                 .map(RangeTransfer::problem)
                 .filter(problem -> !problem.isEmpty())
                 .map(problem -> "This node cannot store the records it receives: " + problem);
-        Stream<String> underWay =
-                passes.values().stream().flatMap(task -> task.problem(environment::isReachable).stream());
+        Stream<String> underWay = passes.values().stream()
+                .flatMap(batch -> batch.tasks().stream())
+                .flatMap(task -> task.problem(environment::isReachable).stream());
         Stream<String> waiting =
                 keyspaces.values().stream().flatMap(keyspace -> keyspace.problem(environment::isReachable).stream());
         return Stream.of(ofStore, underWay, waiting)
@@ -113,9 +120,8 @@ public final class StreamSession {
 
     /** A pass has come to its end. */
     private void ended(RangeTransfer pass) {
-        RangeTask task = passes.remove(pass);
-        KeyspaceStream keyspace = keyspaces.get(task.keyspace().name());
-        if (keyspace.giveBack(task, absences::isGone)) {
+        RangeBatch batch = passes.remove(pass);
+        if (keyspaces.get(batch.keyspace().name()).giveBack(batch, absences::isGone)) {
             store.changed();
         }
         pump();
@@ -143,8 +149,9 @@ public final class StreamSession {
     /** Begins with keyspaces that are served by now, and gives up those that are not any more, or otherwise. */
     private void refresh() {
         List<Served> now = List.copyOf(served.all());
+        Set<String> names = now.stream().map(Served::name).collect(Collectors.toSet());
         keyspaces.keySet().removeIf(name -> {
-            boolean isGone = now.stream().noneMatch(keyspace -> keyspace.name().equals(name));
+            boolean isGone = !names.contains(name);
             if (isGone) {
                 stop(name);
             }
@@ -158,7 +165,7 @@ public final class StreamSession {
         if (before != null && before.isOf(ring, keyspace)) {
             return;
         }
-        List<RangeCopy> ranges = StoreRing.of(ring).copiesFor(environment.self(), keyspace.settings());
+        List<RangeCopy> ranges = shares.copies(ring, keyspace.settings());
         if (before != null && before.adopts(ring, keyspace, ranges)) {
             return;
         }
@@ -199,13 +206,12 @@ public final class StreamSession {
     private boolean startOne() {
         long now = environment.now();
         for (KeyspaceStream keyspace : keyspaces.values()) {
-            Optional<RangeTask> task = keyspace.take(now, environment::isReachable);
-            if (task.isPresent()) {
+            Optional<RangeBatch> batch = keyspace.take(now, environment::isReachable);
+            if (batch.isPresent()) {
                 SourceCopy source =
-                        task.get().next(now, environment::isReachable).orElseThrow();
-                RangeTransfer pass = new RangeTransfer(
-                        copier, task.get().keyspace(), source, RangeTransfer.Purpose.MOVE, this::ended);
-                passes.put(pass, task.get());
+                        batch.get().next(now, environment::isReachable).orElseThrow();
+                RangeTransfer pass = batch.get().transfer(copier, ring, moving, source, this::ended);
+                passes.put(pass, batch.get());
                 pass.start();
                 return true;
             }

@@ -19,6 +19,9 @@ public final class Copier {
 
     private static final int MOST_PARALLEL_RANGES = 64;
 
+    /** So many times more transfers run once as many batches in a row have filled less than that part of their page. */
+    private static final int LIGHT_FACTOR = 4;
+
     private static final Pacer.Rest REST = Pacer.Rest.times(9, 1_000_000_000);
 
     /** Between arcs that are in step: there are hundreds of them, and they cost others little. */
@@ -30,6 +33,7 @@ public final class Copier {
     private final long epoch;
     private long bytes;
     private long bytesRead;
+    private int lightPages;
     private long shortestNanos = Long.MAX_VALUE;
 
     /**
@@ -93,13 +97,18 @@ public final class Copier {
         }
     }
 
-    /** Charges a page that is about to be asked for; gives how large it may be: no more than comes in a second. */
+    /** Charges a page that is about to be read, and returns how large it may be. */
     public int chargePage() {
-        long most = Math.min(pacer.sliceBytes(Integer.MAX_VALUE), Math.max(LEAST_PAGE_BYTES, pacer.bytesPerSecond()));
-        int page = (int)
-                Math.min(Math.min(environment.config().pageBytes(), most), epoch == UPKEEP ? SMALL_PAGE_BYTES : most);
+        int page = pageBytes();
         pacer.charge(page);
         return page;
+    }
+
+    /** How large the next page may be: no more than comes in a second. */
+    int pageBytes() {
+        long most = Math.min(pacer.sliceBytes(Integer.MAX_VALUE), Math.max(LEAST_PAGE_BYTES, pacer.bytesPerSecond()));
+        return (int)
+                Math.min(Math.min(environment.config().pageBytes(), most), epoch == UPKEEP ? SMALL_PAGE_BYTES : most);
     }
 
     /** Counts bytes that were read from this node's own tables. */
@@ -118,11 +127,17 @@ public final class Copier {
         shortestNanos = Math.min(shortestNanos, nanos);
     }
 
-    /** How many ranges to stream at a time. On a long link most of them only wait, so the number follows the shortest round trip. */
+    /** How many ranges to stream at a time. On a long link most of them only wait, so the number follows the shortest round trip. It is also higher for small keyspaces. */
     public int parallelRanges() {
         long factor = shortestNanos == Long.MAX_VALUE ? 1 : Math.max(1, shortestNanos / NEAR_NANOS);
+        factor = Math.max(factor, lightPages >= LIGHT_FACTOR ? LIGHT_FACTOR : 1);
         return (int)
                 Math.min(MOST_PARALLEL_RANGES, factor * environment.config().parallelRanges());
+    }
+
+    /** Notes how full a page was. */
+    void filled(boolean isBatch, long pageBytes, int maxBytes) {
+        lightPages = isBatch && pageBytes * LIGHT_FACTOR < maxBytes ? Math.min(LIGHT_FACTOR, lightPages + 1) : 0;
     }
 
     /** A page has come. */

@@ -72,6 +72,10 @@ public final class RangeTask {
         return index;
     }
 
+    List<SourceCopy> sources() {
+        return sources;
+    }
+
     /** How many of the sources that are asked must count. */
     public int enough() {
         return Math.min(copy.enough(), sources.size());
@@ -97,12 +101,16 @@ public final class RangeTask {
 
     /** Whether the range is done. If it can only end in doubt, this begins to store that, and is true once it is stored. */
     public boolean settle(Predicate<RingMember> isGone) {
+        for (SourceCopy source : sources) {
+            if (!source.isEnded() && !isGone.test(source.member())) {
+                return false;
+            }
+        }
         if (isInDoubt()) {
             environment.doubts().add(range);
             return environment.doubts().covers(range);
         }
-        return counted() >= copy.enough()
-                && sources.stream().allMatch(source -> source.isEnded() || isGone.test(source.member()));
+        return counted() >= copy.enough();
     }
 
     /** The tasks that take its place; only this one unless it cannot be proven as a whole. */

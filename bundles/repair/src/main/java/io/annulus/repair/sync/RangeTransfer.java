@@ -48,8 +48,11 @@ public final class RangeTransfer {
     private final PageWrite write;
     private final Purpose purpose;
     private final Consumer<RangeTransfer> ended;
+    private Optional<TransferRanges> ranges = Optional.empty();
+    private Optional<RangeBatch> batch = Optional.empty();
     private long records;
     private long beganNanos;
+    private int chargedBytes;
     private boolean closed;
 
     /** @param ended is told when it has come to its end, unless it is closed before */
@@ -63,6 +66,18 @@ public final class RangeTransfer {
         this.ended = ended;
 
         this.write = new PageWrite(environment, keyspace.table(), keyspace.generation(), purpose);
+    }
+
+    /** Leaves out the gaps of its span. Call it before {@link #start}. */
+    public RangeTransfer within(TransferRanges covered) {
+        ranges = Optional.of(covered);
+        return this;
+    }
+
+    /** Copies one page for all ranges of a batch instead. Call it before {@link #start}. */
+    RangeTransfer forBatch(RangeBatch together) {
+        batch = Optional.of(together);
+        return this;
     }
 
     public void start() {
@@ -90,11 +105,23 @@ public final class RangeTransfer {
         write.close();
     }
 
+    private Span rest() {
+        return batch.map(RangeBatch::rest).orElseGet(source::rest);
+    }
+
+    private PageReader.Scan restricted(PageReader.Scan scan) {
+        return ranges.map(covered -> covered.restrict(environment.loop(), scan)).orElse(scan);
+    }
+
     private void nextPage() {
         copier.pacer().await(() -> {
             if (!closed) {
                 beganNanos = environment.now();
-                readOwn(copier.chargePage());
+                int maxBytes = copier.pageBytes();
+                chargedBytes =
+                        ranges.map(covered -> covered.advanceBytes(maxBytes)).orElse(maxBytes);
+                copier.pacer().charge(chargedBytes);
+                readOwn(maxBytes);
             }
         });
     }
@@ -103,8 +130,8 @@ public final class RangeTransfer {
     private void readOwn(int maxBytes) {
         PageReader.read(
                 environment.loop(),
-                purpose == Purpose.HEAL ? environment.remainsOf(keyspace.name()) : keyspace.table()::scan,
-                source.rest(),
+                restricted(purpose == Purpose.HEAL ? environment.remainsOf(keyspace.name()) : keyspace.table()::scan),
+                rest(),
                 maxBytes,
                 Completion.of(
                         own -> {
@@ -116,10 +143,10 @@ public final class RangeTransfer {
 
     /** Where this node cannot read all of its own records, what is left of them need not be sent; where none can be read, all is. */
     private void readRemains(int maxBytes) {
-        Span rest = source.rest();
+        Span rest = rest();
         PageReader.read(
                 environment.loop(),
-                environment.remainsOf(keyspace.name()),
+                restricted(environment.remainsOf(keyspace.name())),
                 rest,
                 maxBytes,
                 Completion.of(
@@ -210,12 +237,18 @@ public final class RangeTransfer {
             return;
         }
         long bytes = Page.bytesOf(reply.entries());
-        copier.took(purpose == Purpose.HANDOVER ? bytes + Page.bytesOf(own.entries()) : bytes, maxBytes);
+        copier.took(purpose == Purpose.HANDOVER ? bytes + Page.bytesOf(own.entries()) : bytes, chargedBytes);
+        copier.filled(batch.isPresent(), Math.max(bytes, Page.bytesOf(own.entries())), maxBytes);
         Optional<String> refusal = refusal(reply.status());
         if (refusal.isPresent()) {
             fail(refusal.get());
         } else if (!isInOrder(own.covered(), reply) || reply.status() != ReplicaStatus.CORRUPT && !isSound(reply)) {
             fail("sent records that arrived corrupt");
+        } else if (batch.isPresent() && (reply.status() != ReplicaStatus.DONE || fillsGap(reply))) {
+            batch.get().fallApart();
+            ended.accept(this);
+        } else if (fillsGap(reply)) {
+            fail(refusal(ReplicaStatus.WRONG_EPOCH).orElseThrow());
         } else {
             boolean isCurrent = reply.status() == ReplicaStatus.DONE || reply.status() == ReplicaStatus.IN_DOUBT;
             records += reply.entries().size();
@@ -231,11 +264,17 @@ public final class RangeTransfer {
     private void advance(Page own, CopyReply reply) {
         source.met(Flaw.of(reply.status()));
         List<Entry> entries = reply.entries();
-        if (own.isWhole() && !reply.more()) {
+        Optional<Entry> last = own.isWhole() && !reply.more()
+                ? Optional.empty()
+                : Optional.of(reply.more() ? entries.get(entries.size() - 1) : own.last());
+        if (batch.isPresent()) {
+            batch.get().copied(last);
+            ended.accept(this);
+        } else if (last.isEmpty()) {
             source.copied(source.rest());
             end();
         } else {
-            source.copied(source.rest().after(reply.more() ? entries.get(entries.size() - 1) : own.last()));
+            source.copied(source.rest().after(last.get()));
             copier.rest(beganNanos, this::nextPage);
         }
     }
@@ -284,6 +323,12 @@ public final class RangeTransfer {
         return environment.now()
                 + RepairRequests.PAUSE.jitteredNanos(
                         failures - 1, environment.runtime().random());
+    }
+
+    /** A source of the last release knows no gaps, and one with another ring may see others. */
+    private boolean fillsGap(CopyReply reply) {
+        return ranges.filter(covered -> !reply.entries().stream().allMatch(entry -> covered.contains(entry.token())))
+                .isPresent();
     }
 
     private boolean isSound(CopyReply reply) {

@@ -1,5 +1,6 @@
 package io.annulus.repair.sync;
 
+import io.annulus.api.admin.KeyspaceRange;
 import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.RingState;
 import io.annulus.api.ring.RingState.Standing;
@@ -22,6 +23,7 @@ import io.annulus.spi.storage.Table;
 import io.annulus.support.scan.Pacer;
 import io.annulus.support.scan.PageReader;
 import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
@@ -41,6 +43,14 @@ public final class StreamSender {
 
     private record Waiting(Sender from, CopyRequest request, Table table) {}
 
+    private record Read(Sender from, CopyRequest request, Table table, TransferRanges ranges) {
+
+        int chargedBytes() {
+            return ranges.advanceBytes(bytesOf(request));
+        }
+    }
+
+    private final MovingArcs moving = new MovingArcs();
     private final Deque<Waiting> waiting = new ArrayDeque<>();
     private final RepairEnvironment environment;
     private final ServedKeyspaces keyspaces;
@@ -88,13 +98,24 @@ public final class StreamSender {
         requests++;
         keepPace(environment.rings().state());
         pacer.await(() -> {
-            pacer.charge(bytesOf(request));
+            Read read = new Read(from, request, table, rangesOf(from, request, table));
+            pacer.charge(read.chargedBytes());
             // A directory that was rolled back must not count as a source before its witnesses could say so.
-            if (!environment.rings().directoryCheck().whenChecked(() -> read(from, request, table))) {
+            if (!environment.rings().directoryCheck().whenChecked(() -> read(read))) {
                 overloaded(from, request);
                 readEnded();
             }
         });
+    }
+
+    private TransferRanges rangesOf(Sender from, CopyRequest request, Table table) {
+        // A malformed request may end before it begins.
+        KeyspaceRange span = new KeyspaceRange(
+                table.name(), request.first(), Collections.max(List.of(request.first(), request.last())));
+        return environment
+                .ring()
+                .map(ring -> moving.within(ring, request.movement(), span, environment.self(), from.node()))
+                .orElseGet(() -> TransferRanges.whole(span));
     }
 
     private void readEnded() {
@@ -140,39 +161,42 @@ public final class StreamSender {
         return Math.min(request.maxBytes(), MAX_PAGE_BYTES);
     }
 
-    private void read(Sender from, CopyRequest request, Table table) {
-        ReplicaStatus status = hasAll(request) ? ReplicaStatus.DONE : ReplicaStatus.NOT_ADMITTED;
-        read(request, table::scan, Completion.of(page -> answer(from, request, status, page), failure -> {
+    private void read(Read read) {
+        ReplicaStatus status = hasAll(read) ? ReplicaStatus.DONE : ReplicaStatus.NOT_ADMITTED;
+        read(read, read.table()::scan, Completion.of(page -> answer(read, status, page), failure -> {
             if (failure instanceof CorruptDataException) {
-                readRemains(from, request, table);
+                readRemains(read);
             } else {
-                fail(from, request, failure);
+                fail(read, failure);
             }
         }));
     }
 
     /** What is left of a damaged range is better than nothing, and stands for nothing. */
-    private void readRemains(Sender from, CopyRequest request, Table table) {
+    private void readRemains(Read read) {
         read(
-                request,
-                environment.remainsOf(table.name()),
-                Completion.of(
-                        page -> answer(from, request, ReplicaStatus.CORRUPT, page),
-                        failure -> fail(from, request, failure)));
+                read,
+                environment.remainsOf(read.table().name()),
+                Completion.of(page -> answer(read, ReplicaStatus.CORRUPT, page), failure -> fail(read, failure)));
     }
 
-    private void read(CopyRequest request, PageReader.Scan scan, Completion<Page> completion) {
+    private void read(Read read, PageReader.Scan scan, Completion<Page> completion) {
+        CopyRequest request = read.request();
         // A page that is to be compared must be as long as that of the other node.
         int most = request.held().count() == 0 ? pacer.sliceBytes(bytesOf(request)) : bytesOf(request);
-        PageReader.read(environment.loop(), scan, Span.of(request), most, completion);
+        PageReader.read(
+                environment.loop(),
+                read.ranges().restrict(environment.loop(), scan),
+                Span.of(request),
+                most,
+                completion);
     }
 
-    private boolean hasAll(CopyRequest request) {
+    private boolean hasAll(Read read) {
         return environment.stale().mayStream()
                 && keyspaces
-                        .onWire(request.keyspace())
-                        .filter(keyspace ->
-                                environment.isAdmitted(keyspace.settings(), request.first(), request.last()))
+                        .onWire(read.request().keyspace())
+                        .filter(keyspace -> read.ranges().areAdmitted(environment, keyspace.settings()))
                         .isPresent();
     }
 
@@ -188,14 +212,15 @@ public final class StreamSender {
                         .isPresent();
     }
 
-    private void answer(Sender to, CopyRequest request, ReplicaStatus whenRead, Page page) {
+    private void answer(Read read, ReplicaStatus whenRead, Page page) {
+        CopyRequest request = read.request();
         bytesRead += Page.bytesOf(page.entries());
         pacer.spend((long) Budget.RECORD_BYTES * page.entries().size());
         boolean isSound = page.entries().stream().allMatch(environment::isSound);
         ReplicaStatus status = whenRead;
         if (!isSound) {
             status = ReplicaStatus.CORRUPT;
-        } else if (status == ReplicaStatus.DONE && !hasAll(request)) {
+        } else if (status == ReplicaStatus.DONE && !hasAll(read)) {
             status = ReplicaStatus.NOT_ADMITTED;
         } else if (status == ReplicaStatus.DONE && isInDoubt(request, page)) {
             status = ReplicaStatus.IN_DOUBT;
@@ -207,18 +232,19 @@ public final class StreamSender {
                 && held.digest() == page.digest(environment.versioning());
         if (same || held.count() > 0 && held.hashes().isEmpty()) {
             pacer.spend(Page.bytesOf(page.entries()));
-            reply(to, request, new CopyReply(request.requestId(), status, same, false, List.of()));
+            reply(read, new CopyReply(request.requestId(), status, same, false, List.of()));
         } else {
             List<Entry> sent = page.without(held.hashes(), environment.versioning());
-            send(to, request, new CopyReply(request.requestId(), status, sent.isEmpty(), !page.isWhole(), sent));
+            send(read, new CopyReply(request.requestId(), status, sent.isEmpty(), !page.isWhole(), sent));
         }
     }
 
     /** An owner takes no old sibling from a former owner, which is about to drop it. So this node checks and delivers those first. */
-    private void send(Sender to, CopyRequest request, CopyReply reply) {
+    private void send(Read read, CopyReply reply) {
+        CopyRequest request = read.request();
         Optional<Served> keyspace = keyspaces.onWire(request.keyspace());
         if (keyspace.isEmpty() || !isHandover(request, keyspace.get())) {
-            reply(to, request, reply);
+            reply(read, reply);
             return;
         }
         environment
@@ -226,7 +252,7 @@ public final class StreamSender {
                 .handOver(
                         request.keyspace(),
                         environment.soundOf(reply.entries()),
-                        Completion.of(count -> reply(to, request, reply), failure -> fail(to, request, failure)));
+                        Completion.of(count -> reply(read, reply), failure -> fail(read, failure)));
     }
 
     private boolean isHandover(CopyRequest request, Served keyspace) {
@@ -238,17 +264,18 @@ public final class StreamSender {
                         .isPresent();
     }
 
-    private void fail(Sender to, CopyRequest request, Throwable failure) {
+    private void fail(Read read, Throwable failure) {
+        CopyRequest request = read.request();
         boolean isFull = failure instanceof StorageFullException;
         ReplicaStatus status = isFull ? ReplicaStatus.OVERLOADED : ReplicaStatus.FAILED;
-        reply(to, request, new CopyReply(request.requestId(), status, false, false, List.of()));
+        reply(read, new CopyReply(request.requestId(), status, false, false, List.of()));
     }
 
     /** The end of a read. */
-    private void reply(Sender to, CopyRequest request, CopyReply reply) {
-        pacer.charge(Page.bytesOf(reply.entries()) - bytesOf(request));
+    private void reply(Read read, CopyReply reply) {
+        pacer.charge(Page.bytesOf(reply.entries()) - read.chargedBytes());
         if (!closed) {
-            environment.messenger().send(to.endpoint(), reply);
+            environment.messenger().send(read.from().endpoint(), reply);
         }
         readEnded();
     }

@@ -9,6 +9,9 @@
  * for, a record counting its key, its bytes and 32 more, and after 1024 records; it has one record at least. As both sides cut alike,
  * equal records give equal pages.
  *
+ * <p><b>Gaps.</b> A span across several arcs covers only those that move between the two nodes ({@code MovingArcs}). A source of the last release sends
+ * the records of the gaps too. The receiver stores no page with such a record.
+ *
  * <p><b>Digest.</b> FNV-1a of 64 bits over, for each record in order, its key and the 8 bytes, little endian, of
  * {@link io.annulus.spi.version.Versioning#digest}.
  *

@@ -26,7 +26,7 @@ class CopyProgressTest {
     private static final int KEYS = 400;
     private static final int RECORD_BYTES = 1_000;
 
-    private final Movers movers = new Movers(Seeds.seed()).start();
+    private final Movers movers = new Movers(Seeds.seed()).defined().start();
     private int requests;
     private int records;
 

@@ -1,5 +1,7 @@
 package io.annulus.replication.handoff;
 
+import io.annulus.api.admin.KeyspaceRange;
+import io.annulus.api.ring.Token;
 import io.annulus.replication.node.context.KeyspaceState;
 import io.annulus.replication.node.context.NodeContext;
 import io.annulus.replication.replica.LocalReplica;
@@ -17,6 +19,7 @@ import io.annulus.support.loop.Completions;
 import io.annulus.support.scan.PacedScan;
 import io.annulus.support.scan.Pacer;
 import io.annulus.support.scan.PageReader;
+import io.annulus.support.scan.SparseScan;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -43,6 +46,7 @@ final class LeftoverSweep implements StaleRecords.Sweep {
     private final boolean wasSwept;
     private final PacedScan<RangeCopy> scan;
 
+    private List<KeyspaceRange> ranges = List.of();
     private boolean mustFlush;
     private String problem = "";
 
@@ -61,7 +65,11 @@ final class LeftoverSweep implements StaleRecords.Sweep {
                 wasSwept ? swept : () -> ifServed(keyspace -> finish()));
     }
 
+    /** @param gained in order of their tokens */
     void start(List<RangeCopy> gained) {
+        ranges = gained.stream()
+                .map(range -> new KeyspaceRange(name, range.first(), range.last()))
+                .toList();
         scan.start(wasSwept ? List.of() : gained);
     }
 
@@ -99,11 +107,33 @@ final class LeftoverSweep implements StaleRecords.Sweep {
         Span whole = Span.of(range.first(), range.last());
         PageReader.read(
                 node.loop(),
-                (first, last, afterKey, limit, done) ->
-                        storage.integrity().remains(name, first, last, afterKey, limit, done),
+                this::remains,
                 after.map(whole::after).orElse(whole),
                 PAGE_BYTES,
-                then(page -> stale.learnPurges(then(check -> judge(keyspace, range, page, check)))));
+                then(page -> stale.learnPurges(then(check -> {
+                    if (page.entries().isEmpty()) {
+                        skipEmpty(range);
+                    } else {
+                        judge(keyspace, range, page, check);
+                    }
+                }))));
+    }
+
+    private void remains(Token first, Token last, Optional<byte[]> afterKey, int limit, Completion<List<Entry>> done) {
+        storage.integrity().remains(name, first, last, afterKey, limit, done);
+    }
+
+    /** Goes on with the next range that has a record. Usually none has. */
+    private void skipEmpty(RangeCopy ended) {
+        List<KeyspaceRange> later = ranges.stream()
+                .filter(range -> range.first().compareTo(ended.last()) > 0)
+                .toList();
+        Token last = ranges.get(ranges.size() - 1).last();
+        new SparseScan(node.loop(), this::remains, later).read(ended.last(), last, Optional.empty(), 1, then(found -> {
+            problem = "";
+            scan.skipTo(range ->
+                    !found.isEmpty() && range.last().compareTo(found.get(0).token()) >= 0);
+        }));
     }
 
     /** The only owner of a range was restored. What it holds is all there is. */
@@ -120,7 +150,7 @@ final class LeftoverSweep implements StaleRecords.Sweep {
                 .filter(entry -> local.isSound(entry.record()) && check.hasSuspects(entry.record()))
                 .toList();
         // The replaced sibling may be only in memory, also after an earlier incarnation's sweep.
-        mustFlush |= !keyspace.isSynced() && !page.entries().isEmpty();
+        mustFlush |= !keyspace.isSynced();
         stale.clear(keyspace, suspects, check, range.enough(), then(safe -> {
             Map<ByteBuffer, byte[]> parts = new HashMap<>();
             safe.forEach(entry -> parts.put(ByteBuffer.wrap(entry.key()), entry.record()));
@@ -128,9 +158,8 @@ final class LeftoverSweep implements StaleRecords.Sweep {
                     suspects,
                     (entry, step) ->
                             reduce(keyspace, entry, Optional.ofNullable(parts.get(ByteBuffer.wrap(entry.key()))), step),
-                    then(count -> advance(
-                            page.isWhole() ? Optional.empty() : Optional.of(page.last()),
-                            page.entries().isEmpty() ? Pacer.Rest.NONE : Pacer.Rest.half(0))));
+                    then(count ->
+                            advance(page.isWhole() ? Optional.empty() : Optional.of(page.last()), Pacer.Rest.half(0))));
         }));
     }
 

@@ -15,7 +15,7 @@ import io.annulus.spi.ring.Movement;
 import io.annulus.spi.ring.StoreRing;
 import io.annulus.spi.runtime.Completion;
 import io.annulus.spi.storage.SystemStore;
-import io.annulus.support.loop.Completions;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -36,6 +36,10 @@ public final class PurgeCoverage {
     /** A keyspace counts only when it is stored, because a second sweep could remove votes that were cast after the first. */
     private final SystemValue<Swept> swept;
 
+    private final List<Ended> unwritten = new ArrayList<>();
+
+    private record Ended(String keyspace, long movement, Completion<String> completion) {}
+
     private record Swept(long movement, Set<String> keyspaces) {
         static Swept decode(byte[] value) {
             List<String> lines = new String(value, UTF_8).lines().toList();
@@ -55,7 +59,7 @@ public final class PurgeCoverage {
 
     PurgeCoverage(NodeContext node, SystemStore system) {
         this.node = node;
-        this.swept = KEY.open(system);
+        this.swept = KEY.open(system, this::write);
     }
 
     /** Whether, by this node's ring, no value in its record of a token can have been deleted and purged. */
@@ -83,10 +87,27 @@ public final class PurgeCoverage {
                 && swept.synced().keyspaces().contains(keyspace);
     }
 
-    /** Stores that the sweep of a keyspace has ended. */
+    /** Stores that the sweep of a keyspace has ended. Those that end during a write share the next one. */
     public void swept(String keyspace, long movement, Completion<String> completion) {
+        unwritten.add(new Ended(keyspace, movement, completion));
+        write();
+    }
+
+    /** After the node has closed, a write could overwrite what its next instance has stored. */
+    private void write() {
+        if (unwritten.isEmpty() || swept.isWriting() || node.isClosed()) {
+            return;
+        }
+        List<Ended> taken = List.copyOf(unwritten);
+        unwritten.clear();
+        Swept next = swept.current();
+        for (Ended ended : taken) {
+            next = next.with(ended.movement(), ended.keyspace());
+        }
         swept.store(
-                swept.current().with(movement, keyspace),
-                Completions.then(completion, name -> completion.onResult(keyspace)));
+                next,
+                Completion.of(
+                        name -> taken.forEach(ended -> ended.completion().onResult(ended.keyspace())),
+                        cause -> taken.forEach(ended -> ended.completion().onFailure(cause))));
     }
 }

@@ -9,6 +9,7 @@ import java.util.Deque;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * Walks local ranges of type {@code R} page by page, each page in a turn of a {@link Pacer}. The job reads and handles a page, and then calls
@@ -48,6 +49,15 @@ public final class PacedScan<R> {
             ranges.remove();
         }
         repeat(rest);
+    }
+
+    /** Ends the current range, and leaves out those before the next one that passes a test. */
+    public void skipTo(Predicate<R> isNext) {
+        do {
+            ranges.remove();
+        } while (!ranges.isEmpty() && !isNext.test(ranges.element()));
+        after = Optional.empty();
+        repeat(Pacer.Rest.NONE);
     }
 
     /** Tries the same page again, or the end if no range is left. */

@@ -25,7 +25,8 @@ public final class RepairKeys {
             Types.ints(Unit.COUNT, 1, 64),
             "4",
             "Number of ranges that are streamed to this node at a time. It is multiplied by the round trip "
-                    + "to the sources in units of 5 ms, up to 64 ranges.");
+                    + "to the sources in units of 5 ms, up to 64 ranges."
+                    + " Small keyspaces get four times as many, and a former owner hands over this many at a time.");
 
     public static final Setting<Integer> SERVED_PAGES = FILE.declare(
             "served.pages",
