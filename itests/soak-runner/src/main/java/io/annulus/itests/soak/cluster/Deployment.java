@@ -53,6 +53,7 @@ public final class Deployment implements Target, AutoCloseable {
     private final RunRecord run;
     private final Findings tolerated;
     private final LocalCluster local;
+    private final List<String> keyspaces = new ArrayList<>(Cluster.KEYSPACES);
     private final Machines machines;
     private final NameServer names;
     private final Path sockets = Files.createTempDirectory("redeploy");
@@ -65,7 +66,8 @@ public final class Deployment implements Target, AutoCloseable {
     private volatile boolean toleratesFailures;
     private volatile long deliveredMillis;
 
-    public Deployment(Path directory, RunRecord run) throws IOException, InterruptedException {
+    /** @param keyspaceCount the number of {@link #keyspaces}, at least that of the modes */
+    public Deployment(Path directory, RunRecord run, int keyspaceCount) throws IOException, InterruptedException {
         this.run = run;
         tolerated = new Findings(row -> run.say(row.toString()));
         local = LocalCluster.in(directory, SIZE)
@@ -75,11 +77,20 @@ public final class Deployment implements Target, AutoCloseable {
                         Stream.concat(JavaCommand.smallWithFastEncryption(directory).stream(), JVM_OPTIONS.stream())
                                 .toList());
         Cluster.addKeyspacesOfLoad(local);
+        for (int i = keyspaces.size(); i < keyspaceCount; i++) {
+            keyspaces.add("bulk-" + i);
+            local.withKeyspace(keyspaces.get(i), Cluster.KEYSPACES.get(i % Cluster.KEYSPACES.size()));
+        }
         machines = Machines.of(local);
         names = machines.nameServer();
         for (LocalNode founder : local.nodes()) {
             free.add(slotOf(founder));
         }
+    }
+
+    /** The keyspaces without expiry, in all modes. The load uses only the first of each mode. */
+    public List<String> keyspaces() {
+        return List.copyOf(keyspaces);
     }
 
     /** Call it before the first start. Otherwise the members have the default settings and list each other as seeds. */

@@ -2,11 +2,11 @@ package io.annulus.itests.soak.load;
 
 import io.annulus.itests.soak.check.Ending;
 import io.annulus.itests.soak.check.KeyModel;
-import io.annulus.itests.soak.cluster.Cluster;
+import io.annulus.itests.soak.cluster.Deployment;
 import io.annulus.itests.soak.cluster.Reply;
-import io.annulus.itests.soak.cluster.Target;
 import io.annulus.itests.soak.report.RunRecord;
 import java.io.IOException;
+import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
 
@@ -17,10 +17,12 @@ public final class BulkData {
     private static final long VERSION = 1;
 
     private final Caller caller;
+    private final List<String> keyspaces;
     private final int keys;
 
-    public BulkData(Target target, RunRecord run, int megabytes) {
-        caller = new Caller(target, run, new Random(0));
+    public BulkData(Deployment deployment, RunRecord run, int megabytes) {
+        caller = new Caller(deployment, run, new Random(0));
+        keyspaces = deployment.keyspaces();
         keys = megabytes * (1_000_000 / VALUE_BYTES);
     }
 
@@ -48,7 +50,7 @@ public final class BulkData {
         return true;
     }
 
-    private static String keyspace(int number) {
-        return Cluster.KEYSPACES.get(number % Cluster.KEYSPACES.size());
+    private String keyspace(int number) {
+        return keyspaces.get(number % keyspaces.size());
     }
 }

@@ -16,6 +16,7 @@ public final class RedeployMain {
           --scenarios LIST   of new-first, old-first, kill, scale and same-names; all by default
           --rounds N         rolling redeploys in each of the first three, 1 to 80; 10 by default
           --megabytes N      data that is written first, 1 to 10000; 100 by default
+          --keyspaces N      keyspaces that share that data, 3 to 1000; 3 by default
           --readmit N        readmit.seconds in same-names, 1 to 600; 600 by default, as in a node
         Exit status: 0 passed, 1 failed, 2 invalid arguments.
         """;
@@ -23,12 +24,14 @@ public final class RedeployMain {
     private final List<Scenario> scenarios;
     private final int rounds;
     private final int megabytes;
+    private final int keyspaces;
     private final int readmitSeconds;
 
     private RedeployMain(Options options) {
         scenarios = options.choices("--scenarios", Scenario.values(), List.of(Scenario.values()));
         rounds = options.number("--rounds", 10, 1, 80);
         megabytes = options.number("--megabytes", 100, 1, 10_000);
+        keyspaces = options.number("--keyspaces", 3, 3, 1_000);
         readmitSeconds = options.number("--readmit", 600, 1, 600);
     }
 
@@ -60,8 +63,8 @@ public final class RedeployMain {
         Path runs = Files.createDirectories(Path.of(System.getProperty("annulus.soak.runs")));
         Path directory = Files.createTempDirectory(runs, name + "-");
         RunRecord run = new RunRecord();
-        run.say(name + " with " + megabytes + " MB, logs in " + directory);
-        try (Deployment deployment = new Deployment(directory, run)) {
+        run.say(name + " with " + megabytes + " MB in " + keyspaces + " keyspaces, logs in " + directory);
+        try (Deployment deployment = new Deployment(directory, run, keyspaces)) {
             new Rollout(scenario, deployment, run).play(rounds, megabytes, readmitSeconds);
         } catch (IOException | IllegalStateException e) {
             run.find("broken off", "cluster", e.toString());
