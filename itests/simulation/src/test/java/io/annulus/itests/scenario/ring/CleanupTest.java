@@ -119,15 +119,14 @@ class CleanupTest {
     @Test
     void itGoesOnAfterPowerCutsOfFormerAndPresentOwners() {
         filled(StoreKind.LSM);
+        cluster.drop(Verb.HANDOVER_REPLY);
         cluster.change(new RingChange.Leave(cluster.id(4)));
 
         for (int node : List.of(4, 2, 4)) {
             cluster.until("a clean-up", () -> cluster.repairs(4).cleanup().pending() > 0);
             cluster.powerCycle(node);
-            if (cluster.table(4).keys().isEmpty()) {
-                break;
-            }
         }
+        cluster.deliverAll();
         cluster.until("the drop", () -> cluster.table(4).keys().isEmpty());
         cluster.powerCycle(4);
 
