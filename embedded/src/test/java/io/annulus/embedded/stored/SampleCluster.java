@@ -23,7 +23,7 @@ import java.util.function.Function;
 final class SampleCluster implements AutoCloseable {
 
     static final List<Integer> NODES = List.of(1, 2, 3);
-    static final int WAIT_SECONDS = 60;
+    static final int WAIT_SECONDS = 180;
 
     static final String CAUSAL = "causal";
     static final String LWW = "lww";

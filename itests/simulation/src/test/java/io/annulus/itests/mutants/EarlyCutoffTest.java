@@ -51,9 +51,9 @@ class EarlyCutoffTest {
         };
         Set<Ingredient> ingredients = Set.of(Ingredient.GREATEST_TTL, Ingredient.ABSENCE, Ingredient.NETWORK_FAULTS);
 
-        // These seeds have the shortest TTL.
+        // These seeds have the shortest TTL, and do not raise it.
         assertTrue(LongStream.rangeClosed(1, MOST_SEEDS)
-                .anyMatch(number -> GeneralRun.of(new Plan(3 * number, ingredients), bug).violations().stream()
+                .anyMatch(number -> GeneralRun.of(new Plan(12 * number, ingredients), bug).violations().stream()
                         .anyMatch(found -> found.matches(violation))));
     }
 }
