@@ -124,6 +124,7 @@ final class Connection {
         scratch.clear().limit(Math.min(scratch.capacity(), parser.expectedBytes() + ahead));
         isInputOver = wire.read(scratch) < 0;
         scratch.flip();
+        pipeline.arrived(scratch.remaining());
         if (unparsed.isEmpty()) {
             parse(scratch);
         }

@@ -29,6 +29,9 @@ final class Pipeline {
     /** Covers the objects of a running command, and a reply without values. */
     private static final int LEAST_BYTES = 2 << 10;
 
+    /** No path cuts less than this into TCP segments. */
+    private static final int LEAST_SEGMENT_BYTES = 512;
+
     private final Deque<Slot> slots = new ArrayDeque<>(1);
     private final ClientState client;
     private final Budget.Account account;
@@ -39,6 +42,9 @@ final class Pipeline {
     private Map<String, Slot> lastOfKey = new HashMap<>();
     private long estimatedBytes = 256 << 10;
     private int running;
+
+    /** The bytes that have arrived since the last reply. */
+    private long unansweredBytes;
 
     /** Whether a write of an ordered pipeline has failed, so that those behind it must not become visible. */
     private boolean isSkipping;
@@ -147,6 +153,10 @@ final class Pipeline {
         slots.add(slot);
     }
 
+    void arrived(int bytes) {
+        unansweredBytes += bytes;
+    }
+
     /** Whether {@link #answer} has more for the output. */
     boolean hasAnswer() {
         return !isEmpty() && slots.getFirst().state == State.DONE;
@@ -182,13 +192,20 @@ final class Pipeline {
             return true;
         }
         Reply reply = parts.finish(slot.reply);
-        if (slot.hasFailedAlone && (hasMoreInput || mayWriteBehindFirst())) {
+        if (slot.hasFailedAlone && (hasMoreInput || mayWriteBehindFirst()) || mayBeCutShort()) {
             // If go-redis retries the first reply of a pipeline, it sends all of its commands again.
             reply = Refusal.withoutRetry(reply);
         }
         Replies.write(reply, client.protocol, output::add);
+        unansweredBytes = 0;
         slot.reply = Replies.NOTHING;
         return slot.rest.isEmpty() || output.isEmpty() && !slot.rest.get().readTo(output::add);
+    }
+
+    /** A long pipeline may pause between two commands, and its rest then runs as a new one. */
+    private boolean mayBeCutShort() {
+        return unansweredBytes >= LEAST_SEGMENT_BYTES
+                && slots.stream().filter(slot -> !slot.isPart).count() > 1;
     }
 
     /** A full pipeline leaves further commands unread. */

@@ -8,6 +8,8 @@ import io.annulus.api.OutcomeUnknownException;
 import io.annulus.api.Receipt;
 import io.annulus.api.UnavailableException;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -42,6 +44,19 @@ class RetriesTest extends OnOneNode {
         assertEquals(once, retrying(failingOnce(Map.of()), "GET a", "INCR behindRead"));
         assertEquals(once, retrying(failingOnce(Map.of()), "KEYS a", "INCR behindScan"));
         assertEquals(once, retrying(failingOnce(UNORDERED), "INCR a", "INCR besideWrite"));
+    }
+
+    /** The rest may be on its way, and would run before the retry of the whole. */
+    @Test
+    void aPipelineThatFillsAPacketIsNotRetried() throws IOException {
+        for (String first : List.of("GET long", "INCR long")) {
+            List<String> commands = new ArrayList<>(Collections.nCopies(40, "GET long"));
+            commands.set(0, first);
+
+            assertEquals(
+                    "-NOTAPPLIED down", failingOnce(Map.of()).pipeline(commands).get(0));
+        }
+        assertEquals(List.of("+OK"), retrying(failingOnce(Map.of()), "SET large " + "x".repeat(2_000)));
     }
 
     @Test
