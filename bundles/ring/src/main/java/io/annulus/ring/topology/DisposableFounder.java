@@ -185,10 +185,8 @@ final class DisposableFounder {
                 .filter(node -> node.weight() > 0)
                 .map(Peers::asMember)
                 .toList();
-        int needed =
-                Math.min(config.members(), formation.latest().map(RingSize::of).orElse(Integer.MAX_VALUE));
-        if (members.size() < needed) {
-            return "Found " + members.size() + " of the " + needed
+        if (members.size() < config.members()) {
+            return "Found " + members.size() + " of the " + config.members()
                     + " nodes that found a ring. Start more instances, or lower disposable.members.";
         }
         String identity = formation.ring().map(EvenRing::hash).orElse(0L) + " "

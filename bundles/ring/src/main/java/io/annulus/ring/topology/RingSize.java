@@ -23,7 +23,7 @@ final class RingSize {
     }
 
     /** The owners that were not declared dead. */
-    static int of(RingValue ring) {
+    private static int of(RingValue ring) {
         return (int) DisposalSteps.owners(ring)
                 .map(RingMember::storeId)
                 .filter(storeId -> !ring.dead().contains(storeId))

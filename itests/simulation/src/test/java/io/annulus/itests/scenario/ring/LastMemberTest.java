@@ -1,10 +1,12 @@
 package io.annulus.itests.scenario.ring;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.api.WriteOptions;
 import io.annulus.rig.sim.SimulatedRing;
+import io.annulus.spi.runtime.Cancellable;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -40,14 +42,18 @@ class LastMemberTest {
     }
 
     @Test
-    void aSuccessorThatHasSeenTheRingStartsEmptyAlone() {
-        int successor = app.start();
-        ring.world.runUntil(() -> ring.serves(successor), Duration.ofSeconds(10));
+    void aNewcomerFromWhichTheMemberIsHiddenFoundsNoSecondRing() {
+        int newcomer = app.start();
+        ring.world.runUntil(() -> ring.serves(newcomer), Duration.ofSeconds(10));
+        Cancellable cut = ring.isolate(newcomer);
+        app.dns.answer(List::of);
 
-        app.kill(3);
+        assertFalse(ring.within(Duration.ofMinutes(2), () -> app.isReady(newcomer)));
 
+        cut.cancel();
+        app.dns.answer(asker -> app.dns.running());
         app.awaitReady();
-        assertTrue(ring.explanation(successor).contains("started empty"), ring.explanation(successor));
+        assertEquals("kept", ring.get(newcomer, "key"));
     }
 
     @Test
