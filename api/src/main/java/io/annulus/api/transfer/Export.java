@@ -232,9 +232,7 @@ public final class Export {
     private Chunk<StoredRecord> page(Cursor cursor) throws InterruptedException {
         return Retries.call(progress, () -> {
             if (mustAwaitStandIns) {
-                Optional.of(Blocking.await(keyspace.records().awaitStandIns(Duration.ZERO)))
-                        .filter(hiding -> !hiding.isEmpty())
-                        .ifPresent(this::onHiding);
+                Retries.standInsOnce(keyspace, Duration.ZERO, this::onHiding);
                 mustAwaitStandIns = false;
             }
             try {

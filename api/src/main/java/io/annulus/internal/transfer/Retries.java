@@ -69,14 +69,16 @@ public final class Retries {
     public static void standIns(Progress progress, Keyspace keyspace, Consumer<Set<NodeId>> onHiding)
             throws InterruptedException {
         AtomicInteger pauses = new AtomicInteger();
-        call(progress, () -> {
-            Set<NodeId> hiding =
-                    Blocking.await(keyspace.records().awaitStandIns(PAUSE.multipliedBy(pauses.getAndIncrement())));
-            if (!hiding.isEmpty()) {
-                onHiding.accept(hiding);
-            }
-            return hiding;
-        });
+        call(progress, () -> standInsOnce(keyspace, PAUSE.multipliedBy(pauses.getAndIncrement()), onHiding));
+    }
+
+    /** One try of {@link #standIns}. Returns the nodes that could hide a write. */
+    public static Set<NodeId> standInsOnce(Keyspace keyspace, Duration age, Consumer<Set<NodeId>> onHiding) {
+        Set<NodeId> hiding = Blocking.await(keyspace.records().awaitStandIns(age));
+        if (!hiding.isEmpty()) {
+            onHiding.accept(hiding);
+        }
+        return hiding;
     }
 
     public static Optional<ReceivedDeletes> deletes(Progress progress, Keyspace keyspace) throws InterruptedException {
