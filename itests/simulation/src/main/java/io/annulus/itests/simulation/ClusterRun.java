@@ -50,6 +50,7 @@ public final class ClusterRun {
     private final Cluster cluster;
     private final Workload workload;
     private long peaceNanos = Long.MAX_VALUE;
+    private int askedUnderFaults;
     private Map<Fault, Integer> struck = Map.of();
 
     private ClusterRun(RunConfig config) {
@@ -104,6 +105,7 @@ public final class ClusterRun {
         world.runFor(config.duration());
         reshaping.ifPresent(Reshaping::end);
         faults.end();
+        askedUnderFaults = recorder.size();
         cluster.restartUnserving();
         struck = faults.struck();
         // One that has nobody left to copy from stays as it is.
@@ -180,6 +182,10 @@ public final class ClusterRun {
             world.runFor(CLOCKS_COMPARED.minus(SETTLING));
             workload.slowDown(1);
         }
+        // A write whose message was lost holds its key until its timeout, because the writes of a key keep their order.
+        Duration timeout =
+                Duration.ofMillis(config.workload().keyspaces().get(0).timeoutMillis());
+        world.runUntil(() -> !recorder.hasOpenWrite(askedUnderFaults, world.nanos() - timeout.toNanos()), timeout);
         peaceNanos = world.nanos();
         world.runFor(PEACE);
         workload.stop();

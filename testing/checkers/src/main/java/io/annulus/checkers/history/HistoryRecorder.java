@@ -43,6 +43,16 @@ public final class HistoryRecorder {
         return answers.get(operation).isPresent();
     }
 
+    /** Whether one of the first operations is a write that began after a time and has not ended. */
+    public boolean hasOpenWrite(int operations, long sinceNanos) {
+        for (int i = operations - 1; i >= 0 && invocations.get(i).nanos() >= sinceNanos; i--) {
+            if (!hasEnded(i) && invocations.get(i).function().isWrite()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** Takes down a fault, or its end. */
     public void incident(Incident incident) {
         if (!incidents.isEmpty()) {
