@@ -123,6 +123,7 @@ public final class HandoverHandler {
             return upkeep.under(epoch);
         }
         Pacer unlimited = new Pacer(environment.loop(), environment.runtime().time(), Budget.Job.STREAMING);
+        unlimited.setUrgent(true);
         return new Copier(environment, upkeep.asking(), unlimited, epoch, 0);
     }
 

@@ -62,6 +62,7 @@ public final class StreamSession {
                 Budget.Job.STREAMING,
                 movement.bytesPerSecond(),
                 movement.paused());
+        pacer.setUrgent(environment.isAwaitedByStop(ring));
         long bytes = kept.map(Progress::bytes).orElse(0L);
         this.copier = new Copier(environment, upkeep.asking(), pacer, movement.id(), bytes);
     }
@@ -73,6 +74,7 @@ public final class StreamSession {
     /** Takes a later ring with the same movement in it. */
     void update(Ring newRing, Movement sameMovement) {
         ring = newRing;
+        copier.pacer().setUrgent(environment.isAwaitedByStop(ring));
         copier.pacer().set(sameMovement.bytesPerSecond(), sameMovement.paused());
         refresh();
         pump();

@@ -55,6 +55,7 @@ public final class StreamSender {
     private final RepairEnvironment environment;
     private final ServedKeyspaces keyspaces;
     private final Pacer pacer;
+    private RingState pacedFor;
     private int reading;
     private long requests;
     private long refused;
@@ -150,6 +151,13 @@ public final class StreamSender {
     }
 
     private void keepPace(RingState state) {
+        if (state == pacedFor) {
+            return;
+        }
+        pacedFor = state;
+        pacer.setUrgent(state.ring().filter(environment::isAwaitedByStop).isPresent()
+                || environment.isStopping(
+                        environment.self(), environment.membership().self().storeId()));
         long pace =
                 state.ring().flatMap(Movement::of).map(Movement::bytesPerSecond).orElse(Long.MAX_VALUE);
         if (pace != pacer.bytesPerSecond()) {

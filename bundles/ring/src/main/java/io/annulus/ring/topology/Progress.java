@@ -21,6 +21,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -29,6 +30,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * Judges whether a movement may enter its next phase, from what members say of themselves. Who has to copy, and who was read from, is
@@ -132,6 +134,10 @@ final class Progress {
     /** A member that is down keeps it from going on, unless it has nothing to copy. */
     private Optional<String> lackingCopies(EvenRing ring, Map<RingMember, MoveReply> replies) {
         Layout layout = ring.value().layout();
+        Map<MoveReply, Set<KeyspaceQuorum>> complete = new IdentityHashMap<>();
+        replies.values()
+                .forEach(reply -> complete.put(
+                        reply, reply.complete().stream().map(layout::quorumOf).collect(Collectors.toSet())));
         List<String> lacking = new ArrayList<>();
         copiers.forEach((keyspace, nodes) -> {
             for (NodeId node : nodes) {
@@ -143,9 +149,7 @@ final class Progress {
                     lacking.add(node + " must stream '" + keyspace
                             + "' but is down or has lost its data directory; start it, or cancel the job"
                             + " (if its data is permanently lost, run kv:replace or kv:remove instead)");
-                } else if (reply.get().complete().stream()
-                        .map(layout::quorumOf)
-                        .noneMatch(keyspaces.get(keyspace)::equals)) {
+                } else if (!complete.get(reply.get()).contains(keyspaces.get(keyspace))) {
                     lacking.add(
                             names(reply.get().lacking(), keyspace)
                                             || names(reply.get().complete(), keyspace)

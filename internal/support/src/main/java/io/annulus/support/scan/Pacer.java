@@ -48,6 +48,7 @@ public final class Pacer {
     private long bytesPerSecond;
     private long savedNanos = SAVED_NANOS;
     private boolean paused;
+    private boolean isUrgent;
     private boolean closed;
 
     /** When the first in the queue has rested enough for the budget. Later spending must not put that off, or it could starve. */
@@ -86,6 +87,11 @@ public final class Pacer {
         paused = isPaused;
         timer.cancel();
         serve();
+    }
+
+    /** Sets whether the job has a deadline. It then still counts toward the budget, but only its rate limit holds it back. */
+    public void setUrgent(boolean urgent) {
+        isUrgent = urgent;
     }
 
     public long bytesPerSecond() {
@@ -147,7 +153,7 @@ public final class Pacer {
 
     /** The size of the next slice, if the job would like so many bytes. */
     public int sliceBytes(int wanted) {
-        return budget.sliceBytes(wanted);
+        return isUrgent ? wanted : budget.sliceBytes(wanted);
     }
 
     /** Nobody gets a turn any more. */
@@ -164,7 +170,7 @@ public final class Pacer {
     private void serve() {
         while (!paused && !waiting.isEmpty()) {
             long now = time.nanos();
-            long rest = budget.restNanos(job);
+            long rest = isUrgent ? 0 : budget.restNanos(job);
             rest = Math.min(rest, restedNanos.orElse(now + rest) - now);
             restedNanos = OptionalLong.of(now + rest);
             long wait = Math.max(paidNanos - now, rest);
