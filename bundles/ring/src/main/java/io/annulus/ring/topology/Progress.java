@@ -21,7 +21,6 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -134,10 +133,9 @@ final class Progress {
     /** A member that is down keeps it from going on, unless it has nothing to copy. */
     private Optional<String> lackingCopies(EvenRing ring, Map<RingMember, MoveReply> replies) {
         Layout layout = ring.value().layout();
-        Map<MoveReply, Set<KeyspaceQuorum>> complete = new IdentityHashMap<>();
-        replies.values()
-                .forEach(reply -> complete.put(
-                        reply, reply.complete().stream().map(layout::quorumOf).collect(Collectors.toSet())));
+        Map<NodeId, Set<KeyspaceQuorum>> complete = new HashMap<>();
+        replies.forEach((member, reply) -> complete.put(
+                member.node(), reply.complete().stream().map(layout::quorumOf).collect(Collectors.toSet())));
         List<String> lacking = new ArrayList<>();
         copiers.forEach((keyspace, nodes) -> {
             for (NodeId node : nodes) {
@@ -149,7 +147,7 @@ final class Progress {
                     lacking.add(node + " must stream '" + keyspace
                             + "' but is down or has lost its data directory; start it, or cancel the job"
                             + " (if its data is permanently lost, run kv:replace or kv:remove instead)");
-                } else if (!complete.get(reply.get()).contains(keyspaces.get(keyspace))) {
+                } else if (!complete.get(node).contains(keyspaces.get(keyspace))) {
                     lacking.add(
                             names(reply.get().lacking(), keyspace)
                                             || names(reply.get().complete(), keyspace)
