@@ -137,8 +137,8 @@
     <!-- False in bundles that read a configuration file. -->
     <annulus.metatype.skip>true</annulus.metatype.skip>
     <!-- How many simulator seeds the build runs. -->
-    <annulus.simulation.runs>50</annulus.simulation.runs>
-    <annulus.general.runs>10</annulus.general.runs>
+    <annulus.simulation.runs>20</annulus.simulation.runs>
+    <annulus.general.runs>5</annulus.general.runs>
     <excludedGroups>thorough</excludedGroups>
     <annulus.checks>${maven.multiModuleProjectDirectory}/.mvn/checks</annulus.checks>
 
@@ -1038,6 +1038,7 @@
       <!-- Planted bugs, and more seeds and repetitions; see docs/contributing.md. -->
       <id>thorough</id>
       <properties>
+        <annulus.simulation.runs>50</annulus.simulation.runs>
         <annulus.general.runs>200</annulus.general.runs>
         <excludedGroups />
       </properties>
@@ -1048,6 +1049,8 @@
             <artifactId>maven-surefire-plugin</artifactId>
             <configuration>
               <systemPropertyVariables>
+                <annulus.computes>100</annulus.computes>
+                <annulus.raise.stride>1</annulus.raise.stride>
                 <annulus.damaged.messages>20000</annulus.damaged.messages>
                 <annulus.proof.modelLives>400</annulus.proof.modelLives>
               </systemPropertyVariables>

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 /** Sixteen threads on each of three real nodes compute one key of the default keyspace. {@code -Dannulus.computes=1000} sets the calls of each. */
 @Tag("slow")
 class ConcurrentComputesTest {
-    private static final int CALLS = Integer.getInteger("annulus.computes", 100);
+    private static final int CALLS = Integer.getInteger("annulus.computes", 50);
     private static final long PER_NODE = (long) CALLS * ComputingNode.THREADS;
 
     private LocalCluster cluster;

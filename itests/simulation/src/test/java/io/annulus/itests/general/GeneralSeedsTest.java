@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class GeneralSeedsTest {
 
     private static final long FIRST = Long.getLong("annulus.seed", 1);
-    private static final int RUNS = Integer.getInteger("annulus.general.runs", 10);
+    private static final int RUNS = Integer.getInteger("annulus.general.runs", 5);
 
     /** Fewer seeds need not bring every pair together. */
     private static final int RUNS_FOR_PAIRS = 1_000;
