@@ -75,7 +75,6 @@
     <module>itests/karaf</module>
     <module>integrations/spring-boot-starter</module>
     <module>benchmarks</module>
-    <module>itests/embedded</module>
     <module>itests/cluster</module>
     <module>itests/hosts</module>
     <module>itests/jcache</module>

@@ -168,7 +168,6 @@
         <configuration>
           <!-- The tests mostly wait, and most other modules wait for this one. -->
           <forkCount>2</forkCount>
-          <!-- These run in itests/embedded. -->
           <excludes>
             <exclude>**/BlockedApplicationTest.java</exclude>
             <exclude>**/BlockedCallbacksTest.java</exclude>
@@ -179,6 +178,38 @@
             <exclude>**/TerminalCommandsTest.java</exclude>
           </excludes>
         </configuration>
+      </plugin>
+      <plugin>
+        <!-- Failsafe puts the packaged jar first on the class path, so these test the artifact that users get. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-failsafe-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>stored-data</id>
+            <goals>
+              <goal>integration-test</goal>
+              <goal>verify</goal>
+            </goals>
+            <configuration>
+              <jvm>${annulus.test.jvm}</jvm>
+              <argLine>${annulus.test.tuning} ${annulus.test.args}</argLine>
+              <forkNode implementation="org.apache.maven.plugin.surefire.extensions.SurefireForkNodeFactory" />
+              <useModulePath>false</useModulePath>
+              <!-- The stored data takes longest, so it comes first, and the others run beside it. -->
+              <forkCount>2</forkCount>
+              <runOrder>reversealphabetical</runOrder>
+              <includes>
+                <include>**/BlockedApplicationTest.java</include>
+                <include>**/BlockedCallbacksTest.java</include>
+                <include>**/InMemoryTest.java</include>
+                <include>**/MapContractTest.java</include>
+                <include>**/SmallHeapTest.java</include>
+                <include>**/StoredDataTest.java</include>
+                <include>**/TerminalCommandsTest.java</include>
+              </includes>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -308,4 +339,14 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- That profile runs only the upgrade test in itests/karaf. -->
+      <id>rolling-upgrade</id>
+      <properties>
+        <skipITs>true</skipITs>
+      </properties>
+    </profile>
+  </profiles>
 </project>
