@@ -23,6 +23,9 @@ final class LargeWriter {
 
     private static final Executor LATER = CompletableFuture.delayedExecutor(200, TimeUnit.MILLISECONDS, Runnable::run);
 
+    /** On a slow machine, most writes would miss the default timeout, and their repetitions would keep it so. */
+    private static final WriteOptions OPTIONS = WriteOptions.quorum().withTimeoutMillis(60_000);
+
     private final Keyspace keyspace;
     private final String prefix;
     private final int valueBytes;
@@ -63,7 +66,7 @@ final class LargeWriter {
     /** Each attempt has its own key, so that retries make no siblings. */
     private CompletableFuture<Void> write(byte[] value) {
         byte[] key = (prefix + "-" + attempts.incrementAndGet()).getBytes(StandardCharsets.UTF_8);
-        return keyspace.put(key, value, WriteOptions.quorum())
+        return keyspace.put(key, value, OPTIONS)
                 .<Void>thenApply(result -> null)
                 .exceptionallyCompose(failure -> retry(value, failure))
                 .toCompletableFuture();
