@@ -13,8 +13,6 @@ import io.annulus.spi.metadata.Generation;
 import io.annulus.spi.metadata.Leavers;
 import io.annulus.spi.metadata.SettledArcs;
 import io.annulus.spi.repair.StaleRecords;
-import io.annulus.spi.ring.AgreedValues;
-import io.annulus.spi.ring.Movement;
 import io.annulus.spi.ring.RingKeyspaces;
 import io.annulus.spi.ring.RingService;
 import io.annulus.spi.runtime.Messenger;
@@ -145,16 +143,6 @@ public record RepairEnvironment(
 
     public boolean isAdmitted(KeyspaceSettings keyspace, Token first, Token last) {
         return Ownership.isAdmitted(rings.state(), self(), keyspace, first, last);
-    }
-
-    /** Whether the running job takes the arcs of a disposable member that is stopping, and so has only seconds. */
-    public boolean isAwaitedByStop(Ring ring) {
-        Disposables disposables = new Disposables(AgreedValues.of(ring));
-        return Movement.of(ring).isPresent()
-                && ring.members().stream()
-                        .filter(member -> disposables.include(member.storeId()) && !ring.isDead(member))
-                        .anyMatch(member ->
-                                ring.targetMembers().stream().noneMatch(next -> next.storeId() == member.storeId()));
     }
 
     /** Whether a node is a disposable one whose stop waits for its handover. */

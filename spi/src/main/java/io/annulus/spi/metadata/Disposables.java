@@ -1,8 +1,10 @@
 package io.annulus.spi.metadata;
 
 import io.annulus.api.cluster.NodeId;
+import io.annulus.api.ring.Ring;
 import io.annulus.spi.metadata.MetadataKey.Family;
 import io.annulus.spi.ring.AgreedValues;
+import io.annulus.spi.ring.Movement;
 import java.util.List;
 import java.util.Optional;
 
@@ -31,6 +33,16 @@ public record Disposables(AgreedValues agreed) {
 
     public boolean include(long storeId) {
         return KEY.isIn(agreed, storeId);
+    }
+
+    /** Whether the running job takes the arcs of one that is stopping, and so has only seconds. */
+    public static boolean awaitJobOf(Ring ring) {
+        Disposables disposables = new Disposables(AgreedValues.of(ring));
+        return Movement.of(ring).isPresent()
+                && ring.members().stream()
+                        .filter(member -> disposables.include(member.storeId()) && !ring.isDead(member))
+                        .anyMatch(member ->
+                                ring.targetMembers().stream().noneMatch(next -> next.storeId() == member.storeId()));
     }
 
     public AgreedValues with(Entry entry) {

@@ -11,6 +11,7 @@ import io.annulus.repair.sync.ServedKeyspaces;
 import io.annulus.repair.sync.ServedKeyspaces.Served;
 import io.annulus.repair.sync.SourceCopy;
 import io.annulus.spi.loop.Budget;
+import io.annulus.spi.metadata.Disposables;
 import io.annulus.spi.ring.Movement;
 import io.annulus.spi.ring.RangeCopy;
 import io.annulus.spi.runtime.Cancellable;
@@ -62,7 +63,7 @@ public final class StreamSession {
                 Budget.Job.STREAMING,
                 movement.bytesPerSecond(),
                 movement.paused());
-        pacer.setUrgent(environment.isAwaitedByStop(ring));
+        pacer.setUrgent(Disposables.awaitJobOf(ring));
         long bytes = kept.map(Progress::bytes).orElse(0L);
         this.copier = new Copier(environment, upkeep.asking(), pacer, movement.id(), bytes);
     }
@@ -74,7 +75,7 @@ public final class StreamSession {
     /** Takes a later ring with the same movement in it. */
     void update(Ring newRing, Movement sameMovement) {
         ring = newRing;
-        copier.pacer().setUrgent(environment.isAwaitedByStop(ring));
+        copier.pacer().setUrgent(Disposables.awaitJobOf(ring));
         copier.pacer().set(sameMovement.bytesPerSecond(), sameMovement.paused());
         refresh();
         pump();

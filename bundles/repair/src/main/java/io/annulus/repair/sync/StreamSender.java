@@ -10,6 +10,7 @@ import io.annulus.spi.loop.Budget;
 import io.annulus.spi.message.CopyReply;
 import io.annulus.spi.message.CopyRequest;
 import io.annulus.spi.message.ReplicaStatus;
+import io.annulus.spi.metadata.Disposables;
 import io.annulus.spi.repair.Page;
 import io.annulus.spi.repair.Span;
 import io.annulus.spi.ring.Movement;
@@ -155,7 +156,7 @@ public final class StreamSender {
             return;
         }
         pacedFor = state;
-        pacer.setUrgent(state.ring().filter(environment::isAwaitedByStop).isPresent()
+        pacer.setUrgent(state.ring().filter(Disposables::awaitJobOf).isPresent()
                 || environment.isStopping(
                         environment.self(), environment.membership().self().storeId()));
         long pace =

@@ -6,6 +6,7 @@ import io.annulus.replication.node.context.KeyspaceState;
 import io.annulus.replication.node.context.NodeContext;
 import io.annulus.replication.replica.LocalReplica;
 import io.annulus.spi.loop.Budget;
+import io.annulus.spi.metadata.Disposables;
 import io.annulus.spi.repair.Page;
 import io.annulus.spi.repair.Span;
 import io.annulus.spi.repair.StaleCheck;
@@ -59,8 +60,10 @@ final class LeftoverSweep implements StaleRecords.Sweep {
         this.movement = movement;
         this.swept = swept;
         this.wasSwept = local.custody().isSwept(name, movement);
+        Pacer pacer = new Pacer(node.loop(), node.runtime().time(), Budget.Job.STREAMING);
+        pacer.setUrgent(node.ring().current().filter(Disposables::awaitJobOf).isPresent());
         this.scan = new PacedScan<>(
-                new Pacer(node.loop(), node.runtime().time(), Budget.Job.STREAMING),
+                pacer,
                 (range, after) -> ifServed(keyspace -> read(keyspace, range, after)),
                 wasSwept ? swept : () -> ifServed(keyspace -> finish()));
     }

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.api.WriteOptions;
 import io.annulus.rig.sim.SimulatedRing;
+import io.annulus.spi.loop.Budget;
+import io.annulus.spi.message.Verb;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -27,6 +29,29 @@ class BusyStopTest {
         app.stop(List.of(1));
 
         assertTrue(ring.secondsSince(startNanos) < 10, ring.secondsSince(startNanos) + " s");
+    }
+
+    /** The members regain arcs of which they still have records, and must check those first. */
+    @Test
+    void norDoesTheCheckOfLeftovers() {
+        app.scaleTo(3);
+        ring.each(VALUES, i -> ring.keyspace(1).put(bytes("key" + i), new byte[2_000], WriteOptions.all()));
+        ring.drop(Verb.HANDOVER_REQUEST);
+        app.scaleTo(4);
+        keepClientsWaiting();
+        keepStreamingElsewhere();
+        ring.world.after(Duration.ofSeconds(1), ring::deliverAll);
+        long startNanos = ring.world.nanos();
+
+        app.stop(List.of(1));
+
+        assertTrue(ring.secondsSince(startNanos) < 10, ring.secondsSince(startNanos) + " s");
+    }
+
+    /** As the other keyspaces of the job would. */
+    private void keepStreamingElsewhere() {
+        ring.world.after(Duration.ofMillis(100), this::keepStreamingElsewhere);
+        ring.machines(ring.running()).forEach(node -> node.loop().background().spend(Budget.Job.STREAMING, 1 << 20));
     }
 
     private void keepClientsWaiting() {
