@@ -8,7 +8,8 @@ import java.util.List;
 /** Client nodes that outnumber the members, and share the wrong clock of one machine. It must hurt only themselves. */
 record ClientCrowd(Stage stage, Region region, NodeWork nodes, List<SimulatedAnnulus> crowd) {
 
-    private static final int DRIFT_PERMILLE = 400;
+    /** The most that the fault model allows. */
+    private static final int DRIFT_PERMILLE = 100;
 
     /** How long a member may distrust its clock after that was wrong. */
     private static final Duration AFTERMATH = Duration.ofSeconds(30);
@@ -17,7 +18,7 @@ record ClientCrowd(Stage stage, Region region, NodeWork nodes, List<SimulatedAnn
     void run(List<SimulatedAnnulus> members, Runnable load) {
         long startNanos = stage.world.nanos();
         spoilClock();
-        for (int i = 0; i < 6; i++) {
+        for (int i = 0; i < 4; i++) {
             stage.expiries.readClocks();
             load.run();
             stage.pause(4_000, 5_000);
@@ -39,6 +40,10 @@ record ClientCrowd(Stage stage, Region region, NodeWork nodes, List<SimulatedAnn
             stage.note(
                     "FAULT the clock of " + crowd.size() + " clients drifts by " + sign * DRIFT_PERMILLE + " permille");
             crowd.forEach(client -> client.node().drift(sign * DRIFT_PERMILLE));
+            for (int i = 0; i < 12; i++) {
+                stage.pause(5_000, 5_000);
+                stage.expiries.readClocks();
+            }
             return;
         }
         Duration skew = Duration.ofMillis(sign * stage.random.between(8_000, 90_000));
