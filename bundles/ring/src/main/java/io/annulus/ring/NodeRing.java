@@ -81,7 +81,7 @@ public final class NodeRing {
         readmission = new Readmission(settings.endpoint(), formation, agreement);
         readmitSeconds = config.readmitSeconds();
         joins = new JoinLeader(formation, mover, agreement, operator);
-        disposable = new DisposableSelf(formation, agreement, storage, config.disposable());
+        disposable = new DisposableSelf(formation, agreement, storage, config.disposable(), settings);
         removal = new DisposableRemoval(formation, mover, agreement);
         handOverSeconds = config.disposable().stopSeconds() + 1;
         applicant = new JoinApplicant(

@@ -1,6 +1,7 @@
 package io.annulus.ring.topology;
 
 import io.annulus.api.admin.Problem;
+import io.annulus.api.cluster.NodeSettings;
 import io.annulus.api.ring.RingChange;
 import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.RingState;
@@ -44,6 +45,7 @@ public final class DisposableSelf {
     private final DisposableFounder founder;
     private final RivalRings rivals;
     private final RingSize size;
+    private final boolean mayListOthers;
     private final CompletableFuture<Boolean> handedOver = new CompletableFuture<>();
     private List<Cancellable> reporting = List.of();
     private Cancellable timer = () -> {};
@@ -62,7 +64,12 @@ public final class DisposableSelf {
     private volatile boolean isStopping;
 
     public DisposableSelf(
-            RingFormation formation, RingProposer agreement, StorageEngine storage, DisposableConfig config) {
+            RingFormation formation,
+            RingProposer agreement,
+            StorageEngine storage,
+            DisposableConfig config,
+            NodeSettings settings) {
+        mayListOthers = !settings.seeds().stream().allMatch(settings.endpoint()::equals);
         this.peers = formation.peers();
         this.formation = formation;
         this.agreement = agreement;
@@ -164,7 +171,7 @@ public final class DisposableSelf {
             handedOver.complete(true);
         } else if (!mayPropose(ring.get()) && !rivals.isAsking()) {
             giveUp("it cannot change the ring. " + formation.state().explanation());
-        } else if (isAlone(ring.get()) && (isLate || !awaitsSuccessor())) {
+        } else if (isLate ? isOnlyOwner(ring.get()) : isAlone(ring.get()) && !awaitsSuccessor()) {
             giveUp("it is the last member. The cluster's data exists only in its data directory.");
         } else if (isLate) {
             giveUp(
@@ -248,10 +255,14 @@ public final class DisposableSelf {
                 && new Disposables(ring.agreed()).all().stream().allMatch(entry -> entry.storeId() == storeId());
     }
 
-    /** An orchestrator may start the successor only when the stop begins. A setting of one founder is usual on a developer's machine. */
+    /** An orchestrator may start the successor only when the stop begins. */
     private boolean awaitsSuccessor() {
-        return size.isSettledAtOne()
-                && (config.members() > 1 || peers.listKnownInstances().size() > 1);
+        return size.isSettledAtOne() && mayListOthers;
+    }
+
+    /** A successor that is still joining has no whole copy. */
+    private boolean isOnlyOwner(EvenRing ring) {
+        return DisposalSteps.owners(ring.value()).noneMatch(this::isOtherOwner);
     }
 
     private boolean isOtherOwner(RingMember member) {

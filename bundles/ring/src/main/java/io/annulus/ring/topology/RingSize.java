@@ -46,8 +46,9 @@ final class RingSize {
     /** A rollout may leave the ring a member short for a while. */
     Optional<String> warning() {
         return owners < config.members() && (isSettledAtOne() || rounds >= config.graceSeconds())
-                ? Optional.of("The ring has " + owners + " of the " + config.members()
-                        + " members that found a ring. If all are lost, as many successors will not start."
+                ? Optional.of("The ring has fewer members than disposable.members: " + owners + " of "
+                        + config.members()
+                        + ". If they are killed, their successors serve only once " + config.members() + " are running."
                         + " Run more instances, or lower disposable.members.")
                 : Optional.empty();
     }

@@ -4,6 +4,7 @@ import io.annulus.api.cluster.Endpoint;
 import io.annulus.api.cluster.Member;
 import io.annulus.api.cluster.MemberStatus;
 import io.annulus.api.cluster.MemberView;
+import io.annulus.api.cluster.NodeId;
 import io.annulus.api.ring.RingMember;
 import io.annulus.ring.service.RingFormation;
 import io.annulus.ring.state.DisposalSteps;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongPredicate;
 import java.util.stream.Stream;
 
 /**
@@ -160,15 +162,38 @@ final class RivalRings {
         if (rounds < QUIET_ROUNDS) {
             return;
         }
+        List<NodeId> stoodDown = gossiping(hash -> hash == STOOD_DOWN_MARK || hash == LEASES_MARK)
+                .filter(node -> owns(ring.value(), node.storeId()))
+                .map(Member::node)
+                .limit(MOST_NAMED)
+                .toList();
         if (!isListed) {
             withhold(ListedInstances.awaitingSelf(peers));
+        } else if (!stoodDown.isEmpty()) {
+            withhold("This node's ring was replaced, and has stood down on " + stoodDown
+                    + ". Start this node on an empty data directory to join the later ring. To go back to its data"
+                    + " instead, stop the later ring for good, and restart those nodes.");
         } else if (awaited.isEmpty()) {
             serve();
-        } else {
+        } else if (gossiping(hash -> hash == LEASES_MARK)
+                .map(Member::endpoint)
+                .toList()
+                .containsAll(awaited)) {
             withhold(
-                    "Waiting for " + awaited.stream().limit(MOST_NAMED).toList()
-                            + ", which may hold a later ring, or leases of an earlier one. Start those that are down, fix the network, or remove them from the seeds.");
+                    "Waiting until the leases of an earlier ring have run out, which has stood down. That ends by itself,"
+                            + " usually after 75 s.");
+        } else {
+            withhold("Waiting for " + awaited.stream().limit(MOST_NAMED).toList()
+                    + ", which may hold a later ring. Start them, fix the network, or remove them from the seeds.");
         }
+    }
+
+    /** The other nodes that withhold their ring with one of some marks. */
+    private Stream<Member> gossiping(LongPredicate isMark) {
+        return peers.running()
+                .filter(node -> node.ringEpoch() == 0
+                        && isMark.test(node.ringHash())
+                        && !node.node().equals(peers.self()));
     }
 
     private void onMember(MemberView view) {

@@ -191,7 +191,8 @@ final class Deployment {
                         () -> ring.stores()
                                 .allMatch(store -> store.diagnose().stream()
                                         .allMatch(problem -> instances.size() < 3
-                                                && problem.message().contains("members that found a ring")))),
+                                                && problem.message()
+                                                        .contains("fewer members than disposable.members")))),
                 () -> ring.stores().map(Annulus::diagnose).toList().toString());
     }
 

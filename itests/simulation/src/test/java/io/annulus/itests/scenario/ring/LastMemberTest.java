@@ -42,6 +42,21 @@ class LastMemberTest {
     }
 
     @Test
+    void alsoIfOneMemberFoundsARing() {
+        Deployment small = new Deployment(Deployment.disposable().set("disposable.members", 1));
+        small.scaleTo(1);
+        small.ring.put(1, "key", "kept", WriteOptions.defaults());
+        small.ring.seconds(10);
+        small.ring.world.after(Duration.ofSeconds(3), small::start);
+
+        small.stop(List.of(1));
+        small.ring.seconds(5);
+
+        small.awaitReady();
+        assertEquals("kept", small.ring.get(2, "key"));
+    }
+
+    @Test
     void aNewcomerFromWhichTheMemberIsHiddenFoundsNoSecondRing() {
         int newcomer = app.start();
         ring.world.runUntil(() -> ring.serves(newcomer), Duration.ofSeconds(10));

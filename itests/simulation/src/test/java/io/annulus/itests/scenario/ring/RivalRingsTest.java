@@ -42,6 +42,22 @@ class RivalRingsTest {
     }
 
     @Test
+    void theyServeAgainOnlyOnceNoneOfThemStandsDown() {
+        replaceAll();
+        restart(List.of(1));
+        assertNeverServe(OLD, 10);
+        NEW.forEach(app::kill);
+
+        restart(List.of(2, 3));
+
+        assertNeverServe(OLD, 30);
+        assertTrue(ring.explanation(2).contains("has stood down"), ring.explanation(2));
+        shutDown(List.of(1));
+        resume(List.of(1));
+        assertEquals("old", ring.get(1, "price"));
+    }
+
+    @Test
     void theyWaitForListedInstancesThatTheyCannotReach() {
         replaceAll();
         Cancellable cut = ring.world.network().partition(ring.machines(OLD), ring.machines(NEW));
@@ -95,6 +111,8 @@ class RivalRingsTest {
 
         restart(NEW);
 
+        ring.seconds(15);
+        assertTrue(ring.explanation(4).contains("ends by itself"), ring.explanation(4));
         ring.until("the later ring", () -> NEW.stream().anyMatch(ring::serves));
         assertFalse(earlier.isValid());
     }
