@@ -11,6 +11,7 @@ import io.annulus.spi.storage.Entry;
 import io.annulus.spi.storage.Integrity;
 import io.annulus.spi.storage.Job;
 import io.annulus.spi.storage.QuarantinedRange;
+import io.annulus.spi.storage.TokenSet;
 import io.annulus.storage.quarantine.HealedRange;
 import io.annulus.storage.quarantine.TokenRange;
 import io.annulus.support.loop.Steps;
@@ -75,12 +76,13 @@ final class EngineIntegrity implements Integrity {
     @Override
     public void remains(
             String table,
+            TokenSet wanted,
             Token from,
             Token to,
             Optional<byte[]> afterKey,
             int limit,
             Completion<List<Entry>> completion) {
-        opened(table).remains(new TokenRange(from, to), afterKey, limit, completion);
+        opened(table).remains(wanted, new TokenRange(from, to), afterKey, limit, completion);
     }
 
     @Override

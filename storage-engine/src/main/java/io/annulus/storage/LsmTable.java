@@ -14,6 +14,7 @@ import io.annulus.spi.storage.MerkleLeaves;
 import io.annulus.spi.storage.Table;
 import io.annulus.spi.storage.TableOptions;
 import io.annulus.spi.storage.TableSpec;
+import io.annulus.spi.storage.TokenSet;
 import io.annulus.spi.version.CorruptRecordException;
 import io.annulus.spi.version.RecordJoin;
 import io.annulus.storage.memtable.Memtable;
@@ -216,22 +217,34 @@ final class LsmTable implements Table, MemoryReads {
     }
 
     @Override
-    public void scan(Token from, Token to, Optional<byte[]> afterKey, int limit, Completion<List<Entry>> completion) {
-        scan(from, to, afterKey, limit, TableScan.Kind.RECORDS, completion);
+    public void scan(
+            TokenSet wanted,
+            Token from,
+            Token to,
+            Optional<byte[]> afterKey,
+            int limit,
+            Completion<List<Entry>> completion) {
+        scan(wanted, from, to, afterKey, limit, TableScan.Kind.RECORDS, completion);
     }
 
     @Override
     public void scanForPurge(
             Token from, Token to, Optional<byte[]> afterKey, int limit, Completion<List<Entry>> completion) {
-        scan(from, to, afterKey, limit, TableScan.Kind.PURGE, completion);
+        scan(TokenSet.ALL, from, to, afterKey, limit, TableScan.Kind.PURGE, completion);
     }
 
     /** As a scan, but what is damaged is passed over; loop. */
-    void remains(TokenRange range, Optional<byte[]> afterKey, int limit, Completion<List<Entry>> completion) {
-        scan(range.from(), range.to(), afterKey, limit, TableScan.Kind.REMAINS, completion);
+    void remains(
+            TokenSet wanted,
+            TokenRange range,
+            Optional<byte[]> afterKey,
+            int limit,
+            Completion<List<Entry>> completion) {
+        scan(wanted, range.from(), range.to(), afterKey, limit, TableScan.Kind.REMAINS, completion);
     }
 
     private void scan(
+            TokenSet wanted,
             Token from,
             Token to,
             Optional<byte[]> afterKey,
@@ -243,7 +256,7 @@ final class LsmTable implements Table, MemoryReads {
             return;
         }
         TokenRange range = new TokenRange(from, to);
-        TableScan scan = new TableScan(this, kind, range, afterKey, limit);
+        TableScan scan = new TableScan(this, kind, wanted, range, afterKey, limit);
         while (!pipeline.isClosed()) {
             // In this order: who sees a healed range finds the records that healed it.
             Healed healed = quarantine.healed(number);

@@ -3,6 +3,7 @@ package io.annulus.storage;
 import io.annulus.api.ring.Token;
 import io.annulus.spi.storage.DeadKeys;
 import io.annulus.spi.storage.Entry;
+import io.annulus.spi.storage.TokenSet;
 import io.annulus.spi.version.CorruptRecordException;
 import io.annulus.spi.version.RecordJoin;
 import io.annulus.storage.merge.EntryKey;
@@ -28,18 +29,23 @@ final class TableScan {
     }
 
     private static final int MOST_ENTRIES = 1024;
+
+    /** A seek reads a block of each SSTable, so a short gap is cheaper to step through. */
+    private static final int STEPS_PER_SEEK = 16;
+
     private static final byte[] UNREAD = new byte[0];
 
     private final RecordJoin join;
     private final DeadKeys deadKeys;
     private final long cutoffMillis;
     private final Kind kind;
+    private final TokenSet wanted;
     private final TokenRange range;
     private final EntryKey start;
     private final boolean skipsStart;
     private final int limit;
 
-    TableScan(LsmTable table, Kind kind, TokenRange range, Optional<byte[]> afterKey, int limit) {
+    TableScan(LsmTable table, Kind kind, TokenSet wanted, TokenRange range, Optional<byte[]> afterKey, int limit) {
         if (limit < 1 || limit > MOST_ENTRIES) {
             throw new IllegalArgumentException(
                     "the scan limit must be between 1 and " + MOST_ENTRIES + ", but is " + limit);
@@ -48,6 +54,7 @@ final class TableScan {
         this.deadKeys = table.deadKeys();
         this.cutoffMillis = deadKeys.exactCutoffMillis();
         this.kind = kind;
+        this.wanted = wanted;
         this.range = range;
         this.start = afterKey.map(key -> new EntryKey(range.from(), key)).orElseGet(() -> EntryKey.first(range.from()));
         this.skipsStart = afterKey.isPresent();
@@ -57,15 +64,25 @@ final class TableScan {
     /** @param sstables those of the view that overlap the range, retained by the caller */
     List<Entry> read(TableView view, List<SSTable> sstables, Healed healed) throws IOException {
         List<LsmTable.Source> sources = LsmTable.sources(sstables, range, healed, kind == Kind.REMAINS);
-        MergeCursor merged = new MergeCursor(LsmTable.runs(view, sources, start, range.to()), join, this::staysUnread);
-        try {
-            return collect(merged);
-        } catch (CorruptRecordException e) {
-            // The block's checksum is valid, so only a look into each SSTable tells which one needs repair.
-            Token token = merged.place().token();
-            sstables.forEach(sstable -> Recheck.isSound(join, sstable, new TokenRange(token, token)));
-            throw e;
+        List<Entry> entries = new ArrayList<>();
+        Optional<EntryKey> from = wanted.contains(range.from()) ? Optional.of(start) : afterGap(range.from());
+        while (from.isPresent()) {
+            MergeCursor merged =
+                    new MergeCursor(LsmTable.runs(view, sources, from.get(), range.to()), join, this::staysUnread);
+            try {
+                from = collect(merged, entries);
+            } catch (CorruptRecordException e) {
+                // The block's checksum is valid, so only a look into each SSTable tells which one needs repair.
+                Token token = merged.place().token();
+                sstables.forEach(sstable -> Recheck.isSound(join, sstable, new TokenRange(token, token)));
+                throw e;
+            }
         }
+        return entries;
+    }
+
+    private Optional<EntryKey> afterGap(Token inGap) {
+        return wanted.ceiling(inGap).filter(range::contains).map(EntryKey::first);
     }
 
     /** If the join with an older entry needs upkeep, a scan finds that after the next compaction. */
@@ -73,16 +90,22 @@ final class TableScan {
         return kind == Kind.PURGE && newest.isPlainValue();
     }
 
-    private List<Entry> collect(MergeCursor merged) throws IOException {
-        List<Entry> entries = new ArrayList<>();
+    /** Returns the place to seek, if it has stopped in a long gap. */
+    private Optional<EntryKey> collect(MergeCursor merged, List<Entry> entries) throws IOException {
+        int skipped = 0;
         while (entries.size() < limit && merged.next() && merged.place().token().compareTo(range.to()) <= 0) {
             StoredEntry entry = merged.entry();
             EntryKey place = entry.place();
-            if (entry.kind().hasRecord() && (!skipsStart || place.compareTo(start) != 0)) {
+            if (!wanted.contains(place.token())) {
+                if (++skipped == STEPS_PER_SEEK) {
+                    return afterGap(place.token());
+                }
+            } else if (entry.kind().hasRecord() && (!skipsStart || place.compareTo(start) != 0)) {
+                skipped = 0;
                 recordOf(entry).ifPresent(record -> entries.add(new Entry(place.token(), place.key(), record)));
             }
         }
-        return entries;
+        return Optional.empty();
     }
 
     private Optional<byte[]> recordOf(StoredEntry entry) {

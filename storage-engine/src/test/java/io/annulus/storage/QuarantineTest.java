@@ -15,6 +15,7 @@ import io.annulus.spi.storage.Entry;
 import io.annulus.spi.storage.QuarantinedRange;
 import io.annulus.spi.storage.Table;
 import io.annulus.spi.storage.TableOptions;
+import io.annulus.spi.storage.TokenSet;
 import io.annulus.storage.quarantine.TokenRange;
 import io.annulus.storage.sstable.SSTable;
 import io.annulus.storage.testkit.SetRecords;
@@ -207,7 +208,14 @@ class QuarantineTest extends EngineFixture {
         List<Object> ends = new ArrayList<>();
         engine.engine()
                 .integrity()
-                .remains(NAME, range.from(), range.to(), Optional.empty(), KEYS, Completion.of(ends::add, ends::add));
+                .remains(
+                        NAME,
+                        TokenSet.ALL,
+                        range.from(),
+                        range.to(),
+                        Optional.empty(),
+                        KEYS,
+                        Completion.of(ends::add, ends::add));
         world.settle();
         List<?> remains = assertInstanceOf(List.class, ends.get(0));
         assertEquals(unknown().size(), remains.size());

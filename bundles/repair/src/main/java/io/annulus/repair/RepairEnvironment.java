@@ -20,6 +20,7 @@ import io.annulus.spi.runtime.NodeRuntime;
 import io.annulus.spi.storage.Entry;
 import io.annulus.spi.storage.Integrity;
 import io.annulus.spi.storage.StorageEngine;
+import io.annulus.spi.storage.TokenSet;
 import io.annulus.spi.version.Versioning;
 import io.annulus.support.peer.Peers;
 import io.annulus.support.peer.RingView;
@@ -129,7 +130,13 @@ public record RepairEnvironment(
 
     /** What is left of a table where some of it is corrupt. */
     public PageReader.Scan remainsOf(String table) {
-        return (first, last, afterKey, limit, done) -> integrity().remains(table, first, last, afterKey, limit, done);
+        return remainsOf(table, TokenSet.ALL);
+    }
+
+    /** The same for some of its tokens. */
+    public PageReader.Scan remainsOf(String table, TokenSet wanted) {
+        return (first, last, afterKey, limit, done) ->
+                integrity().remains(table, wanted, first, last, afterKey, limit, done);
     }
 
     public Optional<Ring> ring() {

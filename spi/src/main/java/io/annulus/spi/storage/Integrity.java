@@ -31,6 +31,7 @@ public interface Integrity {
      */
     void remains(
             String table,
+            TokenSet wanted,
             Token from,
             Token to,
             Optional<byte[]> afterKey,

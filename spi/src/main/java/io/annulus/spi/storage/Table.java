@@ -60,7 +60,21 @@ public interface Table {
      * @param limit greatest number of entries, 1 to 1024
      * @param completion takes the entries; fewer than {@code limit} means that the range is exhausted
      */
-    void scan(Token from, Token to, Optional<byte[]> afterKey, int limit, Completion<List<Entry>> completion);
+    default void scan(Token from, Token to, Optional<byte[]> afterKey, int limit, Completion<List<Entry>> completion) {
+        scan(TokenSet.ALL, from, to, afterKey, limit, completion);
+    }
+
+    /**
+     * As the other scan, but it returns only the records of some tokens. Its cost follows the gaps or the records in them, whichever are fewer.
+     * Corruption in a gap may fail it.
+     */
+    void scan(
+            TokenSet wanted,
+            Token from,
+            Token to,
+            Optional<byte[]> afterKey,
+            int limit,
+            Completion<List<Entry>> completion);
 
     /**
      * Calls a listener with the token of each record that is joined into the table from now on, some time after it became visible, until

@@ -1,5 +1,6 @@
 package io.annulus.storage.proof;
 
+import io.annulus.api.admin.KeyspaceRange;
 import io.annulus.api.ring.Token;
 import io.annulus.api.storage.Durability;
 import io.annulus.spi.runtime.Completion;
@@ -8,6 +9,7 @@ import io.annulus.spi.storage.StorageEngine;
 import io.annulus.spi.storage.StorageFullException;
 import io.annulus.spi.storage.Table;
 import io.annulus.spi.storage.TableSpec;
+import io.annulus.spi.storage.TokenSet;
 import io.annulus.spi.version.RecordJoin;
 import io.annulus.storage.merge.EntryKey;
 import java.nio.ByteBuffer;
@@ -18,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
 
 /**
  * Random operations on the tables of an engine, whatever it runs on, each answer compared with the {@link Oracle}. Used on the
@@ -214,10 +217,15 @@ final class ModelRun {
                 : place(random.nextInt(KEYS)).token();
         Optional<byte[]> afterKey = random.nextBoolean() ? Optional.of(first.key()) : Optional.empty();
         int limit = 1 + random.nextInt(100);
-        List<Entry> expected = oracle.scan(spec.name(), first.token(), last, afterKey, limit);
+        TokenSet wanted = random.nextBoolean() ? TokenSet.ALL : someTokens(spec.name());
+        List<Entry> expected = oracle.scan(spec.name(), first.token(), last, afterKey, Integer.MAX_VALUE).stream()
+                .filter(entry -> wanted.contains(entry.token()))
+                .limit(limit)
+                .toList();
         scansUnderWay++;
         tables.get(spec.name())
                 .scan(
+                        wanted,
                         first.token(),
                         last,
                         afterKey,
@@ -231,6 +239,18 @@ final class ModelRun {
                                     scansUnderWay--;
                                     readFailed(failure);
                                 }));
+    }
+
+    /** Ranges that begin and end at keys, with short and long gaps between them. */
+    private TokenSet someTokens(String table) {
+        List<Token> ends = random.ints(2 + 2L * random.nextInt(20), 0, KEYS)
+                .mapToObj(key -> place(key).token())
+                .distinct()
+                .sorted()
+                .toList();
+        return new TokenSet(IntStream.range(0, ends.size() / 2)
+                .mapToObj(i -> new KeyspaceRange(table, ends.get(2 * i), ends.get(2 * i + 1)))
+                .toList());
     }
 
     private void readFailed(Throwable failure) {

@@ -12,6 +12,7 @@ import io.annulus.spi.storage.Entry;
 import io.annulus.spi.storage.Integrity;
 import io.annulus.spi.storage.Job;
 import io.annulus.spi.storage.QuarantinedRange;
+import io.annulus.spi.storage.TokenSet;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -82,12 +83,13 @@ final class SimulatedIntegrity implements Integrity {
     @Override
     public void remains(
             String table,
+            TokenSet wanted,
             Token from,
             Token to,
             Optional<byte[]> afterKey,
             int limit,
             Completion<List<Entry>> completion) {
-        opened(table).remains(from, to, afterKey, limit, completion);
+        opened(table).remains(wanted, from, to, afterKey, limit, completion);
     }
 
     @Override

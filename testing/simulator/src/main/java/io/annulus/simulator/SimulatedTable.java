@@ -15,6 +15,7 @@ import io.annulus.spi.storage.Entry;
 import io.annulus.spi.storage.MerkleLeaves;
 import io.annulus.spi.storage.Table;
 import io.annulus.spi.storage.TableSpec;
+import io.annulus.spi.storage.TokenSet;
 import io.annulus.spi.version.CorruptRecordException;
 import io.annulus.spi.version.RecordJoin;
 import java.util.ArrayList;
@@ -104,19 +105,32 @@ final class SimulatedTable implements Table, MerkleLeaves {
     }
 
     @Override
-    public void scan(Token from, Token to, Optional<byte[]> afterKey, int limit, Completion<List<Entry>> completion) {
+    public void scan(
+            TokenSet wanted,
+            Token from,
+            Token to,
+            Optional<byte[]> afterKey,
+            int limit,
+            Completion<List<Entry>> completion) {
         if (limit < 1 || limit > MAX_SCAN) {
             throw new IllegalArgumentException("Scan limit " + limit + " is out of range (1 to " + MAX_SCAN + ").");
         }
-        scan(from, to, afterKey, limit, false, completion);
+        scan(wanted, from, to, afterKey, limit, false, completion);
     }
 
     /** As a scan, but what is damaged is passed over. */
-    void remains(Token from, Token to, Optional<byte[]> afterKey, int limit, Completion<List<Entry>> completion) {
-        scan(from, to, afterKey, limit, true, completion);
+    void remains(
+            TokenSet wanted,
+            Token from,
+            Token to,
+            Optional<byte[]> afterKey,
+            int limit,
+            Completion<List<Entry>> completion) {
+        scan(wanted, from, to, afterKey, limit, true, completion);
     }
 
     private void scan(
+            TokenSet wanted,
             Token from,
             Token to,
             Optional<byte[]> afterKey,
@@ -143,7 +157,7 @@ final class SimulatedTable implements Table, MerkleLeaves {
                     completion.onFailure(damaged(slot));
                     return;
                 }
-                if (!isCorrupt) {
+                if (!isCorrupt && wanted.contains(slot.token())) {
                     found.add(new Entry(slot.token(), slot.key(), entry.getValue()));
                 }
             }
@@ -193,6 +207,7 @@ final class SimulatedTable implements Table, MerkleLeaves {
     @Override
     public void readParts(TokenPrefix prefix, int maxBytes, Completion<PartSums> completion) {
         scan(
+                TokenSet.ALL,
                 prefix.first(),
                 prefix.last(),
                 Optional.empty(),

@@ -8,8 +8,8 @@ import io.annulus.spi.repair.KeyspaceRanges;
 import io.annulus.spi.ring.RangeCopy;
 import io.annulus.spi.runtime.Completion;
 import io.annulus.spi.storage.Entry;
+import io.annulus.spi.storage.TokenSet;
 import io.annulus.support.loop.Completions;
-import io.annulus.support.scan.SparseScan;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -56,7 +56,8 @@ final class LeftoverSearch {
 
     private void searchFrom(Token from) {
         KeyspaceRange last = foreign.get(foreign.size() - 1);
-        new SparseScan(environment.loop(), environment.remainsOf(last.keyspace()), foreign)
+        environment
+                .remainsOf(last.keyspace(), new TokenSet(foreign))
                 .read(
                         from,
                         last.last(),

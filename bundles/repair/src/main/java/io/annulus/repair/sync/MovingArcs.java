@@ -9,6 +9,7 @@ import io.annulus.spi.ring.Movement;
 import io.annulus.spi.ring.RangeCopy;
 import io.annulus.spi.ring.RingKeyspaces;
 import io.annulus.spi.ring.StoreRing;
+import io.annulus.spi.storage.TokenSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,7 +48,8 @@ public final class MovingArcs {
                 .map(span::intersection)
                 .toList();
         TransferRanges moving = new TransferRanges(parts, true);
-        return moving.contains(span.first()) && moving.contains(span.last()) ? moving : TransferRanges.whole(span);
+        TokenSet tokens = moving.tokens();
+        return tokens.contains(span.first()) && tokens.contains(span.last()) ? moving : TransferRanges.whole(span);
     }
 
     private List<KeyspaceRange> all(Ring ring, KeyspaceSettings keyspace, NodeId source, NodeId receiver) {

@@ -15,13 +15,16 @@ import java.util.function.Predicate;
 import java.util.stream.LongStream;
 
 /**
- * Ranges of one keyspace that are streamed together, with one page from each source, so that little data needs few requests. A batch that needs
- * more pages is divided, down to single ranges. One that meets a flaw falls apart at once, because only a {@link RangeTask} deals with that. Owned by
+ * Ranges of one keyspace that are streamed together, so that little data needs few requests. A batch that needs
+ * many pages is divided, down to single ranges. One that meets a flaw falls apart at once, because only a {@link RangeTask} deals with that. Owned by
  * the event loop.
  */
 public final class RangeBatch {
 
     private static final int PARTS_WHEN_FULL = 4;
+
+    /** Each part ends with a short page from each source, so only a batch with much data gains from being divided. */
+    private static final int PAGES_WHEN_FULL = 32;
 
     /** In order of their tokens. */
     private final List<RangeTask> tasks;
@@ -30,6 +33,7 @@ public final class RangeBatch {
     private List<SourceCopy> asked = List.of();
 
     private int parts = 1;
+    private int fullPages;
 
     /** @param tasks in order of their tokens; several only if none has been streamed by itself */
     public RangeBatch(List<RangeTask> tasks) {
@@ -109,7 +113,8 @@ public final class RangeBatch {
                 copy.copied(copy.rest().after(last.get()));
             }
         }
-        parts = last.isEmpty() ? 1 : PARTS_WHEN_FULL;
+        fullPages += last.isEmpty() ? 0 : 1;
+        parts = fullPages < PAGES_WHEN_FULL ? 1 : PARTS_WHEN_FULL;
     }
 
     /** A page had a flaw, or its source ignored the gaps. Nothing of it counts. */
@@ -120,6 +125,9 @@ public final class RangeBatch {
     /** The batches that take its place after a transfer, in order. */
     public List<RangeBatch> parts() {
         int count = Math.min(parts, tasks.size());
+        if (count == 1) {
+            return List.of(this);
+        }
         return LongStream.range(0, count)
                 .mapToObj(i -> tasks.subList((int) (i * tasks.size() / count), (int) ((i + 1) * tasks.size() / count)))
                 .map(RangeBatch::new)

@@ -15,6 +15,7 @@ import io.annulus.spi.repair.Page;
 import io.annulus.spi.repair.Span;
 import io.annulus.spi.runtime.Completion;
 import io.annulus.spi.storage.Entry;
+import io.annulus.spi.storage.TokenSet;
 import io.annulus.support.scan.PageReader;
 import java.util.List;
 import java.util.Optional;
@@ -109,8 +110,8 @@ public final class RangeTransfer {
         return batch.map(RangeBatch::rest).orElseGet(source::rest);
     }
 
-    private PageReader.Scan restricted(PageReader.Scan scan) {
-        return ranges.map(covered -> covered.restrict(environment.loop(), scan)).orElse(scan);
+    private TokenSet wanted() {
+        return ranges.map(TransferRanges::tokens).orElse(TokenSet.ALL);
     }
 
     private void nextPage() {
@@ -130,7 +131,9 @@ public final class RangeTransfer {
     private void readOwn(int maxBytes) {
         PageReader.read(
                 environment.loop(),
-                restricted(purpose == Purpose.HEAL ? environment.remainsOf(keyspace.name()) : keyspace.table()::scan),
+                purpose == Purpose.HEAL
+                        ? environment.remainsOf(keyspace.name(), wanted())
+                        : PageReader.Scan.of(keyspace.table(), wanted()),
                 rest(),
                 maxBytes,
                 Completion.of(
@@ -146,7 +149,7 @@ public final class RangeTransfer {
         Span rest = rest();
         PageReader.read(
                 environment.loop(),
-                restricted(environment.remainsOf(keyspace.name())),
+                environment.remainsOf(keyspace.name(), wanted()),
                 rest,
                 maxBytes,
                 Completion.of(
@@ -327,8 +330,7 @@ public final class RangeTransfer {
 
     /** A source of the last release knows no gaps, and one with another ring may see others. */
     private boolean fillsGap(CopyReply reply) {
-        return ranges.filter(covered -> !reply.entries().stream().allMatch(entry -> covered.contains(entry.token())))
-                .isPresent();
+        return !reply.entries().stream().map(Entry::token).allMatch(wanted()::contains);
     }
 
     private boolean isSound(CopyReply reply) {

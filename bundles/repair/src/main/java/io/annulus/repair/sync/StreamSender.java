@@ -172,20 +172,23 @@ public final class StreamSender {
 
     private void read(Read read) {
         ReplicaStatus status = hasAll(read) ? ReplicaStatus.DONE : ReplicaStatus.NOT_ADMITTED;
-        read(read, read.table()::scan, Completion.of(page -> answer(read, status, page), failure -> {
-            if (failure instanceof CorruptDataException) {
-                readRemains(read);
-            } else {
-                fail(read, failure);
-            }
-        }));
+        read(
+                read,
+                PageReader.Scan.of(read.table(), read.ranges().tokens()),
+                Completion.of(page -> answer(read, status, page), failure -> {
+                    if (failure instanceof CorruptDataException) {
+                        readRemains(read);
+                    } else {
+                        fail(read, failure);
+                    }
+                }));
     }
 
     /** What is left of a damaged range is better than nothing, and stands for nothing. */
     private void readRemains(Read read) {
         read(
                 read,
-                environment.remainsOf(read.table().name()),
+                environment.remainsOf(read.table().name(), read.ranges().tokens()),
                 Completion.of(page -> answer(read, ReplicaStatus.CORRUPT, page), failure -> fail(read, failure)));
     }
 
@@ -193,12 +196,7 @@ public final class StreamSender {
         CopyRequest request = read.request();
         // A page that is to be compared must be as long as that of the other node.
         int most = request.held().count() == 0 ? pacer.sliceBytes(bytesOf(request)) : bytesOf(request);
-        PageReader.read(
-                environment.loop(),
-                read.ranges().restrict(environment.loop(), scan),
-                Span.of(request),
-                most,
-                completion);
+        PageReader.read(environment.loop(), scan, Span.of(request), most, completion);
     }
 
     private boolean hasAll(Read read) {

@@ -3,12 +3,9 @@ package io.annulus.repair.sync;
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.admin.KeyspaceRange;
 import io.annulus.api.ring.Ring;
-import io.annulus.api.ring.Token;
 import io.annulus.repair.RepairEnvironment;
 import io.annulus.spi.ring.RingKeyspaces;
-import io.annulus.spi.runtime.EventLoop;
-import io.annulus.support.scan.PageReader;
-import io.annulus.support.scan.SparseScan;
+import io.annulus.spi.storage.TokenSet;
 import java.util.List;
 import java.util.Optional;
 
@@ -45,12 +42,7 @@ public record TransferRanges(List<KeyspaceRange> parts, boolean areJoined) {
         return areJoined ? Math.min(pageBytes, EXPECTED_BYTES) : pageBytes;
     }
 
-    boolean contains(Token token) {
-        return SparseScan.contains(parts, token);
-    }
-
-    /** A scan that skips the gaps. */
-    PageReader.Scan restrict(EventLoop loop, PageReader.Scan scan) {
-        return parts.size() == 1 ? scan : new SparseScan(loop, scan, parts);
+    TokenSet tokens() {
+        return new TokenSet(parts);
     }
 }

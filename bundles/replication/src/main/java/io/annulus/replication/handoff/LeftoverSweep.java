@@ -16,11 +16,11 @@ import io.annulus.spi.runtime.Completion;
 import io.annulus.spi.storage.CorruptDataException;
 import io.annulus.spi.storage.Entry;
 import io.annulus.spi.storage.StorageEngine;
+import io.annulus.spi.storage.TokenSet;
 import io.annulus.support.loop.Completions;
 import io.annulus.support.scan.PacedScan;
 import io.annulus.support.scan.Pacer;
 import io.annulus.support.scan.PageReader;
-import io.annulus.support.scan.SparseScan;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -123,7 +123,7 @@ final class LeftoverSweep implements StaleRecords.Sweep {
     }
 
     private void remains(Token first, Token last, Optional<byte[]> afterKey, int limit, Completion<List<Entry>> done) {
-        storage.integrity().remains(name, first, last, afterKey, limit, done);
+        storage.integrity().remains(name, TokenSet.ALL, first, last, afterKey, limit, done);
     }
 
     /** Goes on with the next range that has a record. Usually none has. */
@@ -132,7 +132,7 @@ final class LeftoverSweep implements StaleRecords.Sweep {
                 .filter(range -> range.first().compareTo(ended.last()) > 0)
                 .toList();
         Token last = ranges.get(ranges.size() - 1).last();
-        new SparseScan(node.loop(), this::remains, later).read(ended.last(), last, Optional.empty(), 1, then(found -> {
+        storage.integrity().remains(name, new TokenSet(later), ended.last(), last, Optional.empty(), 1, then(found -> {
             problem = "";
             scan.skipTo(range ->
                     !found.isEmpty() && range.last().compareTo(found.get(0).token()) >= 0);

@@ -7,6 +7,8 @@ import io.annulus.spi.repair.Span;
 import io.annulus.spi.runtime.Completion;
 import io.annulus.spi.runtime.EventLoop;
 import io.annulus.spi.storage.Entry;
+import io.annulus.spi.storage.Table;
+import io.annulus.spi.storage.TokenSet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -21,8 +23,13 @@ public final class PageReader {
     @FunctionalInterface
     public interface Scan {
 
-        /** As {@link io.annulus.spi.storage.Table#scan}. */
+        /** As {@link Table#scan}. */
         void read(Token from, Token to, Optional<byte[]> afterKey, int limit, Completion<List<Entry>> completion);
+
+        /** A scan of some tokens of a table. */
+        static Scan of(Table table, TokenSet wanted) {
+            return (from, to, afterKey, limit, done) -> table.scan(wanted, from, to, afterKey, limit, done);
+        }
     }
 
     private static final int FIRST_LIMIT = 1;

@@ -8,6 +8,7 @@ import io.annulus.spi.runtime.Cancellable;
 import io.annulus.spi.runtime.Completion;
 import io.annulus.spi.storage.Entry;
 import io.annulus.spi.storage.TableSpec;
+import io.annulus.spi.storage.TokenSet;
 import io.annulus.spi.version.Versioned;
 import io.annulus.testkit.wiring.SimulatedAnnulus;
 import io.annulus.versioning.RecordVersioning;
@@ -47,6 +48,7 @@ record HeldRelease(Stage stage, Region region, SimulatedAnnulus node, boolean re
                 .integrity()
                 .remains(
                         HeldHints.TABLE,
+                        TokenSet.ALL,
                         from,
                         to,
                         Optional.empty(),

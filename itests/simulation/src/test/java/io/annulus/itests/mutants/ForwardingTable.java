@@ -12,6 +12,7 @@ import io.annulus.spi.storage.MerkleLeaves;
 import io.annulus.spi.storage.StorageEngine;
 import io.annulus.spi.storage.Table;
 import io.annulus.spi.storage.TableSpec;
+import io.annulus.spi.storage.TokenSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -83,8 +84,14 @@ abstract class ForwardingTable implements Table, MerkleLeaves {
     }
 
     @Override
-    public void scan(Token from, Token to, Optional<byte[]> afterKey, int limit, Completion<List<Entry>> completion) {
-        real.scan(from, to, afterKey, limit, completion);
+    public void scan(
+            TokenSet wanted,
+            Token from,
+            Token to,
+            Optional<byte[]> afterKey,
+            int limit,
+            Completion<List<Entry>> completion) {
+        real.scan(wanted, from, to, afterKey, limit, completion);
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.annulus.api.storage.Durability;
 import io.annulus.spi.storage.Entry;
 import io.annulus.spi.storage.Table;
 import io.annulus.spi.storage.TableSpec;
+import io.annulus.spi.storage.TokenSet;
 import io.annulus.versioning.RecordVersioning;
 import java.util.List;
 import java.util.Optional;
@@ -45,6 +46,7 @@ public record NodeTable(SimulatedRing ring, int node) {
                         .integrity()
                         .remains(
                                 ring.keyspaceName(),
+                                TokenSet.ALL,
                                 new Token(0, 0),
                                 new Token(-1, -1),
                                 Optional.empty(),

@@ -12,6 +12,7 @@ import io.annulus.spi.storage.DeadKeys;
 import io.annulus.spi.storage.Entry;
 import io.annulus.spi.storage.MerkleLeaves;
 import io.annulus.spi.storage.Table;
+import io.annulus.spi.storage.TokenSet;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -168,7 +169,12 @@ final class KeyChainsTest {
 
         @Override
         public void scan(
-                Token from, Token to, Optional<byte[]> afterKey, int limit, Completion<List<Entry>> completion) {
+                TokenSet wanted,
+                Token from,
+                Token to,
+                Optional<byte[]> afterKey,
+                int limit,
+                Completion<List<Entry>> completion) {
             throw new UnsupportedOperationException("chains do not scan");
         }
 
