@@ -30,6 +30,9 @@ public final class RangeStreamer {
     private final ProgressStore store;
     private Optional<StreamSession> intake = Optional.empty();
 
+    /** Measured when streaming begins. The leader asks every second, and the figures cover every file. */
+    private long storedBeforeIntake;
+
     public RangeStreamer(Copier upkeep, ServedKeyspaces served) {
         this.environment = upkeep.environment();
         this.upkeep = upkeep;
@@ -86,7 +89,7 @@ public final class RangeStreamer {
                 ranges,
                 done,
                 current.map(StreamSession::bytes).orElse(0L),
-                storedBytes(),
+                intake.isPresent() ? storedBeforeIntake : storedBytes(),
                 problem);
     }
 
@@ -106,6 +109,7 @@ public final class RangeStreamer {
         if (intake.isPresent()) {
             intake.get().update(ring, movement);
         } else {
+            storedBeforeIntake = storedBytes();
             intake = Optional.of(new StreamSession(upkeep, served, store, ring, movement));
             intake.get().start();
         }

@@ -54,6 +54,14 @@ public final class RangeBatch {
         if (tasks.size() == 1) {
             return tasks.get(0).next(nanos, isUp);
         }
+        // One source is read to its end first. The others then mostly confirm what is here.
+        return asked.stream()
+                .findFirst()
+                .flatMap(last -> firstOpen(nanos, isUp.and(last.member()::equals)))
+                .or(() -> firstOpen(nanos, isUp));
+    }
+
+    private Optional<SourceCopy> firstOpen(long nanos, Predicate<RingMember> isUp) {
         Set<RingMember> seen = new HashSet<>();
         for (RangeTask task : tasks) {
             for (SourceCopy copy : task.sources()) {

@@ -1,6 +1,7 @@
 package io.annulus.repair.sync;
 
 import io.annulus.api.admin.KeyspaceRange;
+import io.annulus.api.cluster.NodeId;
 import io.annulus.api.ring.RingMember;
 import io.annulus.repair.RepairEnvironment;
 import io.annulus.repair.sync.ServedKeyspaces.Served;
@@ -179,7 +180,7 @@ public final class RangeTask {
     public Optional<String> problem(Predicate<RingMember> isUp) {
         List<String> problems = new ArrayList<>();
         for (SourceCopy source : sources) {
-            String node = source.member().node().toString();
+            NodeId node = source.member().node();
             if (!source.isEnded() && !isUp.test(source.member())) {
                 problems.add(node + " is down");
             } else if (source.failures() > 1 || source.isEnded() && !source.isCounted() && counted() < copy.enough()) {
