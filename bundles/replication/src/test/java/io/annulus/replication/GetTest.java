@@ -5,6 +5,7 @@ import static io.annulus.replication.Cluster.text;
 import static io.annulus.simulator.fake.Completions.succeeding;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -260,6 +261,29 @@ final class GetTest {
         GuaranteeNotMetException failure = cluster.failure(
                 GuaranteeNotMetException.class, cluster.owner(KEY, 0).keyspace().get(KEY, ReadOptions.atomic()));
         assertEquals(Effect.NOT_APPLIED, failure.effect());
+        cluster.settle();
+    }
+
+    /** A restarted owner's acknowledgements do not count until a witness has recorded its start. */
+    @Test
+    void writeBackIsRepeatedUntilAnOwnerIsAdmitted() {
+        Cluster cluster = Cluster.of(3, KeyspaceMode.CAUSAL);
+        put(cluster, 5, "a", 0);
+        List<Host> others = List.of(cluster.owner(KEY, 1), cluster.owner(KEY, 2));
+        cluster.world.network().deliverOnly((from, message) -> {
+            if (message instanceof WriteRequest) {
+                others.forEach(host -> host.rings.stand(Standing.AMNESIAC));
+            }
+            return true;
+        });
+        CompletionStage<ReadResult> read = cluster.owner(KEY, 0).keyspace().get(KEY);
+        cluster.runMillis(500);
+        assertFalse(read.toCompletableFuture().isDone());
+
+        cluster.world.network().deliverOnly((from, message) -> true);
+        others.forEach(host -> host.rings.stand(Standing.OWNER));
+
+        assertEquals(List.of("a"), values(cluster.await(read)));
         cluster.settle();
     }
 

@@ -5,6 +5,7 @@ import io.annulus.api.ring.RingMember;
 import io.annulus.replication.node.context.NodeContext;
 import io.annulus.replication.node.context.RingInUse;
 import io.annulus.spi.message.ReplicaStatus;
+import io.annulus.support.loop.Backoff;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -18,6 +19,9 @@ import java.util.function.BiConsumer;
 final class WriteBack {
     /** Owners that stay silent for this part of the read's timeout are not relied on. */
     private static final int PATIENCE_PARTS = 4;
+
+    /** After a restart, an owner's acknowledgements count only once a witness has recorded its start. */
+    private static final Backoff UNTIL_ADMITTED = new Backoff(RingInUse.REFUSAL_PAUSE_MILLIS, 1_000);
 
     private final NodeContext node;
     private final ReplicaLink link;
@@ -35,12 +39,18 @@ final class WriteBack {
     }
 
     void sendTo(RingMember owner) {
-        link.writeBack(owner, record, false, status -> onReply(owner, status), () -> onFull(owner));
+        sendTo(owner, 0);
     }
 
-    private void onReply(RingMember owner, ReplicaStatus status) {
+    private void sendTo(RingMember owner, int retries) {
+        link.writeBack(owner, record, false, status -> onReply(owner, status, retries), () -> onFull(owner));
+    }
+
+    private void onReply(RingMember owner, ReplicaStatus status, int retries) {
         if (status == ReplicaStatus.WRONG_EPOCH) {
-            node.after(RingInUse.REFUSAL_PAUSE_MILLIS, () -> sendTo(owner));
+            node.after(RingInUse.REFUSAL_PAUSE_MILLIS, () -> sendTo(owner, retries));
+        } else if (status == ReplicaStatus.NOT_ADMITTED) {
+            node.after(UNTIL_ADMITTED.millis(retries), () -> sendTo(owner, retries + 1));
         }
         receiver.accept(owner, status);
     }
