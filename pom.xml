@@ -1051,6 +1051,8 @@
                 <annulus.computes>100</annulus.computes>
                 <annulus.raise.stride>1</annulus.raise.stride>
                 <annulus.damaged.messages>20000</annulus.damaged.messages>
+                <annulus.random.rings>100</annulus.random.rings>
+                <annulus.proof.crashStride>3</annulus.proof.crashStride>
                 <annulus.proof.modelLives>400</annulus.proof.modelLives>
               </systemPropertyVariables>
             </configuration>

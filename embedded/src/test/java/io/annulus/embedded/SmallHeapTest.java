@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three processes with default limits write large values faster than the cluster takes them. */
-@Tag("slow")
+@Tag("thorough")
 class SmallHeapTest {
 
     private static final int WRITES = Integer.getInteger("annulus.heap.writes", 64);

@@ -27,7 +27,7 @@ class SnapshotCrashPointTest {
         whole.run();
         assertTrue(whole.checkSnapshots("at the end") > 1, "too few snapshots");
         long changes = whole.disk().changes();
-        int stride = ProofSize.of("crashStride", 3);
+        int stride = ProofSize.of("crashStride", 7);
         for (long cut = 1; cut <= changes; cut += stride) {
             CrashedRun run = new CrashedRun(OPERATIONS, SEED + losses);
             run.disk().cutAfter(cut, () -> {});

@@ -117,6 +117,7 @@ class StoredDataTest {
     }
 
     @Test
+    @Tag("thorough")
     void dataOfTheFirstReleaseGainsStoredMerkleHashes() throws IOException {
         Assumptions.assumeTrue(sample.folder().endsWith("format-1"));
         unpackDirectories();

@@ -218,7 +218,7 @@ class EvenRingTest {
     @Test
     void codecKeepsEverything() {
         Random random = new Random(Seeds.seed());
-        for (int round = 0; round < 100; round++) {
+        for (int round = 0; round < Integer.getInteger("annulus.random.rings", 25); round++) {
             RingValue ring = RandomRings.next(random);
             assertEquals(ring, RingCodec.decode(RingCodec.encode(ring)));
             assertEquals(ring, RingCodec.decode(RingCodec.encodeForTransfer(ring)));

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -29,6 +30,7 @@ class CheckoutPathIT {
     Path work;
 
     @Test
+    @Tag("thorough")
     void dataAndWordsStayAsTheyAre() throws Exception {
         Path checkout = checkout("C #1");
         String value = "{\"a\":1}; $5";
