@@ -16,6 +16,7 @@ final class SickDisk {
 
     private final Stage stage;
     private final SimulatedAnnulus node;
+    private final long syncNanos;
     private boolean isDisturbed;
     private boolean hasEnded;
 
@@ -23,7 +24,7 @@ final class SickDisk {
         this.stage = stage;
         this.node = node;
         stage.runningFaults++;
-        long syncNanos = TimeUnit.MILLISECONDS.toNanos(stage.oneIn(3) ? 8_000 : 500);
+        this.syncNanos = TimeUnit.MILLISECONDS.toNanos(stage.oneIn(3) ? 8_000 : 500);
         stage.note("FAULT each sync of " + node.node() + " takes " + syncNanos / 1_000_000 + " ms");
         node.node()
                 .store()
@@ -46,10 +47,11 @@ final class SickDisk {
         isDisturbed |= incident.node().equals(Region.idOf(node).name());
     }
 
+    /** A sync that has begun keeps its duration, so the fault lasts until that has passed. */
     void end() {
         if (!hasEnded) {
             hasEnded = true;
-            stage.runningFaults--;
+            stage.world.after(Duration.ofNanos(syncNanos), () -> stage.runningFaults--);
             node.node().store().set(DiskSettings.FAST);
         }
     }
