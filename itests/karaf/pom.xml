@@ -279,8 +279,8 @@
           </execution>
         </executions>
         <configuration>
-          <!-- One Karaf at a time: its ports and directories are shared. -->
-          <forkCount>1</forkCount>
+          <!-- These tests often wait, and they end the build. Each Karaf has its own ports and directory. -->
+          <forkCount>2</forkCount>
           <argLine>${annulus.test.tuning}</argLine>
           <reuseForks>true</reuseForks>
           <!-- Pax Exam reads the standard input of this JVM, and with it, at times, what Maven tells it at the end. -->
