@@ -33,6 +33,7 @@ import io.annulus.replication.node.load.LoadConfig;
 import io.annulus.simulator.fake.Seeds;
 import io.annulus.spi.message.ReadReply;
 import io.annulus.spi.message.ReadRequest;
+import io.annulus.spi.message.Reserve;
 import io.annulus.spi.message.WriteRequest;
 import io.annulus.spi.storage.TableSpec;
 import io.annulus.spi.version.Stamp;
@@ -40,8 +41,11 @@ import io.annulus.versioning.RecordVersioning;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Gets on simulated nodes. */
 final class GetTest {
@@ -265,13 +269,17 @@ final class GetTest {
     }
 
     /** A restarted owner's acknowledgements do not count until a witness has recorded its start. */
-    @Test
-    void writeBackIsRepeatedUntilAnOwnerIsAdmitted() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void writeBackIsRepeatedUntilAnOwnerIsAdmitted(boolean areDisksFull) {
         Cluster cluster = Cluster.of(3, KeyspaceMode.CAUSAL);
         put(cluster, 5, "a", 0);
         List<Host> others = List.of(cluster.owner(KEY, 1), cluster.owner(KEY, 2));
+        if (areDisksFull) {
+            others.forEach(host -> host.node.store().setRoom(OptionalLong.of(-1)));
+        }
         cluster.world.network().deliverOnly((from, message) -> {
-            if (message instanceof WriteRequest) {
+            if (areDisksFull ? message instanceof Reserve.Write : message instanceof WriteRequest) {
                 others.forEach(host -> host.rings.stand(Standing.AMNESIAC));
             }
             return true;

@@ -39,18 +39,23 @@ final class WriteBack {
     }
 
     void sendTo(RingMember owner) {
-        sendTo(owner, 0);
+        sendTo(owner, false, 0);
     }
 
-    private void sendTo(RingMember owner, int retries) {
-        link.writeBack(owner, record, false, status -> onReply(owner, status, retries), () -> onFull(owner));
+    private void sendTo(RingMember owner, boolean mayUseReserve, int retries) {
+        link.writeBack(
+                owner,
+                record,
+                mayUseReserve,
+                status -> onReply(owner, status, mayUseReserve, retries),
+                mayUseReserve ? () -> receiver.accept(owner, ReplicaStatus.OVERLOADED) : () -> onFull(owner));
     }
 
-    private void onReply(RingMember owner, ReplicaStatus status, int retries) {
+    private void onReply(RingMember owner, ReplicaStatus status, boolean mayUseReserve, int retries) {
         if (status == ReplicaStatus.WRONG_EPOCH) {
-            node.after(RingInUse.REFUSAL_PAUSE_MILLIS, () -> sendTo(owner, retries));
+            node.after(RingInUse.REFUSAL_PAUSE_MILLIS, () -> sendTo(owner, mayUseReserve, retries));
         } else if (status == ReplicaStatus.NOT_ADMITTED) {
-            node.after(UNTIL_ADMITTED.millis(retries), () -> sendTo(owner, retries + 1));
+            node.after(UNTIL_ADMITTED.millis(retries), () -> sendTo(owner, mayUseReserve, retries + 1));
         }
         receiver.accept(owner, status);
     }
@@ -67,13 +72,7 @@ final class WriteBack {
 
     private void useReserve() {
         while (!full.isEmpty()) {
-            RingMember owner = full.remove(0);
-            link.writeBack(
-                    owner,
-                    record,
-                    true,
-                    status -> receiver.accept(owner, status),
-                    () -> receiver.accept(owner, ReplicaStatus.OVERLOADED));
+            sendTo(full.remove(0), true, 0);
         }
     }
 }
