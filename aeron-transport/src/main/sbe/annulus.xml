@@ -98,6 +98,11 @@
       <validValue name="AMNESIAC">4</validValue>
       <validValue name="CONFLICT">5</validValue>
     </enum>
+    <enum name="ImpactCode" encodingType="uint8">
+      <validValue name="NEEDS_RESTART">0</validValue>
+      <validValue name="NOT_SERVING">1</validValue>
+      <validValue name="DEGRADED">2</validValue>
+    </enum>
   </types>
 
   <sbe:message name="Gossip" id="1" description="What members tell each other of members">
@@ -778,6 +783,23 @@
 
   <sbe:message name="SlowDisk" id="190" description="The sender's disk is slow or hung">
     <field name="validMillis" id="1" type="int32"/>
+  </sbe:message>
+
+  <sbe:message name="HealthGossip" id="191" description="What nodes report of their problems. From feature level 5 on">
+    <field name="wanted" id="1" type="int64"/>
+    <group name="digests" id="2" dimensionType="groupSizeEncoding">
+      <field name="digest" id="3" type="int32"/>
+    </group>
+    <group name="reports" id="4" dimensionType="groupSizeEncoding">
+      <field name="reportVersion" id="5" type="int64"/>
+      <field name="refusesWrites" id="6" type="Flag"/>
+      <group name="problems" id="7" dimensionType="groupSizeEncoding">
+        <field name="impact" id="8" type="ImpactCode"/>
+        <data name="kind" id="9" type="Text"/>
+        <data name="text" id="10" type="Text"/>
+      </group>
+      <data name="node" id="11" type="Text"/>
+    </group>
   </sbe:message>
 
   <sbe:message name="BackupOrders" id="200" description="The leader of a backup or restore gives a node tasks">

@@ -1,5 +1,6 @@
 package io.annulus.api;
 
+import io.annulus.api.admin.ClusterProblem;
 import io.annulus.api.admin.MapLosses;
 import io.annulus.api.admin.Problem;
 import io.annulus.api.cluster.MemberView;
@@ -30,7 +31,7 @@ public interface Annulus {
     /** The health and load of this node. */
     NodeStatus status();
 
-    /** The problems that an operator must fix, such as a duplicate node name; empty if the node is healthy. */
+    /** The problems of this node that an operator must fix, such as a duplicate node name; empty if the node is healthy. */
     List<String> problems();
 
     /**
@@ -38,6 +39,12 @@ public interface Annulus {
      * Problem#stopsService stops service}. Like {@link #status} it never waits, so it answers when the event loop or callbacks are stuck.
      */
     List<Problem> diagnose();
+
+    /**
+     * The problems of the whole cluster, the worst first: those of this node, those that other nodes report of themselves, and members that are
+     * down. It never waits, because the reports spread by gossip.
+     */
+    List<ClusterProblem> clusterProblems();
 
     /** All nodes known through gossip or the ring, sorted by name. A node that has been silent since this one started is down. */
     List<MemberView> members();

@@ -31,6 +31,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Stream;
 import org.agrona.ExpandableArrayBuffer;
 
 /**
@@ -55,6 +56,7 @@ public final class AeronMessenger extends AbstractMessenger implements AutoClose
     private final Optional<SealedChannels> sealed;
     private final EmbeddedAeron aeron;
     private final PeerCapacity capacity;
+    private final HostLimit limit;
 
     /** By the number of their class: control first. */
     private final List<Lane> lanes;
@@ -86,6 +88,7 @@ public final class AeronMessenger extends AbstractMessenger implements AutoClose
         super(config, identity, time);
         this.time = time;
         capacity = new PeerCapacity(config.expectedPeers(), ProcessLimits.openFiles());
+        limit = new HostLimit(time);
         writer = new FrameWriter(config.clusterName(), identity);
         tickNanos = time.nanos();
         sealed = keyring.map(keys ->
@@ -179,9 +182,12 @@ public final class AeronMessenger extends AbstractMessenger implements AutoClose
         return capacity.shortagesFor(members);
     }
 
-    /** Reports a messenger that can no longer send or receive, and paths that are too narrow. Any thread. */
+    /** Reports a messenger that can no longer send or receive, a limit of the host, and paths that are too narrow. Any thread. */
     public List<Problem> problems() {
-        return closed || failed ? List.of(STOPPED) : aeron.sockets().mtus().problems();
+        return closed || failed
+                ? List.of(STOPPED)
+                : Stream.concat(limit.problem().stream(), aeron.sockets().mtus().problems().stream())
+                        .toList();
     }
 
     @Override
@@ -332,8 +338,12 @@ public final class AeronMessenger extends AbstractMessenger implements AutoClose
     private void onAeronError(Throwable error) {
         if (FileSpace.isLack(error)) {
             stats.count(TransportCounter.REFUSED_NO_SPACE);
-            faults.failed(FileSpace.explain(config.directory(), config.lengths().termBytes()), error);
+            String message =
+                    FileSpace.explain(config.directory(), config.lengths().termBytes());
+            limit.hit(message);
+            faults.failed(message, error);
         } else {
+            limit.noteIfOutOfDescriptors(error);
             stats.count(TransportCounter.AERON_ERRORS);
             faults.failed("Aeron reported an error.", error);
         }

@@ -52,6 +52,7 @@ final class Codecs {
             case WITNESS_REQUEST -> WitnessCodec.witnessRequest();
             case WITNESS_REPLY -> WitnessCodec.witnessReply();
             case SLOW_DISK -> ViewCodec.slowDisk();
+            case HEALTH_GOSSIP -> new HealthCodec();
             case DOUBT_REQUEST -> RangeCodec.doubtRequest();
             case DOUBT_REPLY -> RangeCodec.doubtReply();
             case UNREADABLE_REQUEST -> RangeCodec.unreadableRequest();
@@ -69,7 +70,6 @@ final class Codecs {
             case HASH_REPLY -> BackupCodec.hashReply();
             case OUTLINE_REQUEST -> new ScanCodec.OfOutlineRequest();
             case SCAN_REQUEST -> new ScanCodec.OfScanRequest();
-
             case FEED_SLICE_REQUEST -> new ScanCodec.OfFeedSliceRequest();
             case FEED_POSITION_REPLY -> ScanCodec.feedPositionReply();
             case PAGE_REPLY -> new ScanCodec.OfPageReply();

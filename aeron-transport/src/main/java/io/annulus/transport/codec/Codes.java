@@ -2,6 +2,7 @@ package io.annulus.transport.codec;
 
 import io.annulus.api.Guarantee;
 import io.annulus.api.ReplicaAnswer;
+import io.annulus.api.admin.Problem;
 import io.annulus.api.cluster.MemberStatus;
 import io.annulus.api.ring.RingState.Standing;
 import io.annulus.api.storage.Durability;
@@ -13,6 +14,7 @@ import io.annulus.transport.sbe.BeliefCode;
 import io.annulus.transport.sbe.DurabilityCode;
 import io.annulus.transport.sbe.GossipCode;
 import io.annulus.transport.sbe.GuaranteeCode;
+import io.annulus.transport.sbe.ImpactCode;
 import io.annulus.transport.sbe.OutcomeCode;
 import io.annulus.transport.sbe.RoleCode;
 import io.annulus.transport.sbe.StandingCode;
@@ -38,6 +40,8 @@ final class Codes {
             new EnumCodec<>("answer", ReplicaAnswer.Outcome.class, AnswerCode.class);
     static final EnumCodec<Standing, StandingCode> STANDING =
             new EnumCodec<>("ring state", Standing.class, StandingCode.class);
+    static final EnumCodec<Problem.Impact, ImpactCode> IMPACT =
+            new EnumCodec<>("impact", Problem.Impact.class, ImpactCode.class);
 
     private Codes() {}
 }

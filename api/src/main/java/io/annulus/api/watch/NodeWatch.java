@@ -20,7 +20,7 @@ public interface NodeWatch {
         STORAGE,
         /** Whether its clock agrees with those of most other nodes. */
         CLOCK,
-        /** Whether it has its place in the ring, every key has enough owners up, and there is no problem that the other checks omit. */
+        /** Whether it has its place in the ring, every key has enough owners up, and the {@linkplain io.annulus.api.Annulus#clusterProblems cluster} has no alarm. */
         RING,
     }
 

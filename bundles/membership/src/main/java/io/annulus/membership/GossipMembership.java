@@ -142,6 +142,11 @@ public final class GossipMembership implements Membership, Presence, RingFollowe
     }
 
     @Override
+    public List<Member> neighbours() {
+        return farewell.isPresent() ? List.of() : protocol.neighbours();
+    }
+
+    @Override
     public void announceRing(long epoch, long hash) {
         announce(self -> self.announceRing(epoch, hash));
     }

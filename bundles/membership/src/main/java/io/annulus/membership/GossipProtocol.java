@@ -110,6 +110,11 @@ final class GossipProtocol {
         return peers;
     }
 
+    /** As of the last round. */
+    List<Member> neighbours() {
+        return surroundings.told().stream().map(Peer::member).toList();
+    }
+
     LocalHealth health() {
         return health;
     }

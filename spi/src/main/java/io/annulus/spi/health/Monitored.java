@@ -1,6 +1,7 @@
 package io.annulus.spi.health;
 
 import io.annulus.api.cluster.NodeId;
+import java.util.Map;
 import java.util.Set;
 
 /** Implemented by a node's {@code Annulus} service, so that an add-on which has only that service can report to the node. */
@@ -14,5 +15,10 @@ public interface Monitored {
      */
     default Set<NodeId> notServing(String keyspace) {
         return Set.of();
+    }
+
+    /** For keyspaces by name, the part of the keys, 0 to 1, whose default reads or writes fail by what the nodes report, such as full disks. */
+    default Map<String, Double> failing() {
+        return Map.of();
     }
 }

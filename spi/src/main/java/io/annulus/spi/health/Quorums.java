@@ -12,8 +12,10 @@ import io.annulus.api.ring.Token;
 import io.annulus.spi.metadata.LostArcs;
 import io.annulus.spi.ring.AgreedValues;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 
 /** Which keys have too few owners that serve them; for reads they must also be admitted. */
@@ -34,7 +36,13 @@ public final class Quorums {
         return missing(annulus, keyspace, annulus.members());
     }
 
-    /** The same if this node's own replica does not answer. */
+    /** As {@link #missing}, and also the keys whose owners are up but refuse calls. Those do not count for readiness, because no other node would do better. */
+    public static ToDoubleFunction<KeyspaceSettings> failing(Annulus annulus) {
+        Map<String, Double> refused = annulus instanceof Monitored node ? node.failing() : Map.of();
+        return keyspace -> Math.max(missing(annulus, keyspace), refused.getOrDefault(keyspace.name(), 0.0));
+    }
+
+    /** As {@link #missing} if this node's own replica does not answer. */
     static double missingWithoutSelf(Annulus annulus, KeyspaceSettings keyspace) {
         NodeId self = annulus.status().self().node();
         return missing(

@@ -26,6 +26,9 @@ public interface Membership extends Reporting {
     /** The status of a node. An unknown node is {@link MemberStatus#DOWN}. */
     MemberStatus statusOf(NodeId node);
 
+    /** The few running members to which this node sends its gossip. What each node passes on to its neighbours reaches all in a few steps. */
+    List<Member> neighbours();
+
     /** Gossips which ring this node uses. Its neighbours learn that at once, and the rest of a large cluster within minutes. */
     void announceRing(long epoch, long hash);
 

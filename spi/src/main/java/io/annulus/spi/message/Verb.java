@@ -172,6 +172,8 @@ public enum Verb {
     HINTED_REQUEST(TrafficKind.REQUEST),
     /** The member answers. */
     HINTED_REPLY(TrafficKind.REQUEST),
+    /** A node passes on, or compares, what nodes report of their problems. */
+    HEALTH_GOSSIP(TrafficKind.CONTROL),
     ;
 
     private final TrafficKind traffic;

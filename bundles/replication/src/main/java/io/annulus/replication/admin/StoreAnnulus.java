@@ -17,6 +17,7 @@ import io.annulus.api.Reach;
 import io.annulus.api.ReadOptions;
 import io.annulus.api.ReplicaHolding;
 import io.annulus.api.TombstoneStatus;
+import io.annulus.api.admin.ClusterProblem;
 import io.annulus.api.admin.MapLosses;
 import io.annulus.api.admin.Problem;
 import io.annulus.api.cluster.MemberStatus;
@@ -27,6 +28,7 @@ import io.annulus.api.ring.Token;
 import io.annulus.replication.admin.health.HintProgress;
 import io.annulus.replication.admin.health.NodeHealth;
 import io.annulus.replication.admin.health.ServingMembers;
+import io.annulus.replication.admin.health.cluster.ClusterHealth;
 import io.annulus.replication.handoff.HeldHints;
 import io.annulus.replication.keyspace.StoreKeyspace;
 import io.annulus.replication.keyspace.operation.ArgumentChecks;
@@ -86,6 +88,7 @@ public final class StoreAnnulus implements Annulus, Monitored, MapHost.Source {
     private final ClusterViews views;
     private final ClusterReports reports;
     private final NodeHealth health;
+    private final ClusterHealth clusterHealth;
     private final ServingMembers serving;
     private final KeyspaceCommands commands;
     private final Map<String, Access> administration = new ConcurrentHashMap<>();
@@ -115,6 +118,7 @@ public final class StoreAnnulus implements Annulus, Monitored, MapHost.Source {
         this.operations = operations;
         this.members = new KnownMembers(node, node.now());
         this.health = new NodeHealth(this, node, storage, clients, handoff);
+        this.clusterHealth = new ClusterHealth(this, node, health);
         this.serving = new ServingMembers(node);
         this.commands = new KeyspaceCommands(node);
         this.views = new ClusterViews(node, this::status);
@@ -161,6 +165,16 @@ public final class StoreAnnulus implements Annulus, Monitored, MapHost.Source {
     @Override
     public List<Problem> diagnose() {
         return health.problems();
+    }
+
+    @Override
+    public List<ClusterProblem> clusterProblems() {
+        return clusterHealth.problems();
+    }
+
+    @Override
+    public Map<String, Double> failing() {
+        return clusterHealth.failing();
     }
 
     @Override
@@ -432,6 +446,7 @@ public final class StoreAnnulus implements Annulus, Monitored, MapHost.Source {
         views.register(routes);
         reports.register(routes);
         serving.register(routes);
+        clusterHealth.register(routes);
     }
 
     /** The name of the function that merges siblings of a keyspace that this node serves; empty text for none. */

@@ -12,6 +12,7 @@ import io.annulus.ring.state.Move;
 import io.annulus.ring.state.RingPeers;
 import io.annulus.ring.state.RingSteps;
 import io.annulus.ring.state.RingValue;
+import io.annulus.spi.health.ProblemText;
 import io.annulus.spi.message.MoveReply;
 import io.annulus.spi.metadata.Definitions;
 import io.annulus.spi.ring.RingKeyspaces;
@@ -136,27 +137,41 @@ final class Progress {
         Map<NodeId, Set<KeyspaceQuorum>> complete = new HashMap<>();
         replies.forEach((member, reply) -> complete.put(
                 member.node(), reply.complete().stream().map(layout::quorumOf).collect(Collectors.toSet())));
-        List<String> lacking = new ArrayList<>();
+        // One clause for each node and state, however many keyspaces it concerns.
+        Map<Lack, List<String>> lacking = new LinkedHashMap<>();
         copiers.forEach((keyspace, nodes) -> {
             for (NodeId node : nodes) {
                 Optional<MoveReply> reply = replies.entrySet().stream()
                         .filter(entry -> entry.getKey().node().equals(node))
                         .map(Map.Entry::getValue)
                         .findFirst();
-                if (reply.isEmpty()) {
-                    lacking.add(node + " must stream '" + keyspace
-                            + "' but is down or has lost its data directory; start it, or cancel the job"
-                            + " (if its data is permanently lost, run kv:replace or kv:remove instead)");
-                } else if (!complete.get(node).contains(keyspaces.get(keyspace))) {
-                    lacking.add(
-                            names(reply.get().lacking(), keyspace)
-                                            || names(reply.get().complete(), keyspace)
-                                    ? node + " is streaming '" + keyspace + "'" + problem(reply.get())
-                                    : node + " does not serve '" + keyspace + "'; " + advice(ring, keyspace));
+                if (reply.isEmpty() || !complete.get(node).contains(keyspaces.get(keyspace))) {
+                    lacking.computeIfAbsent(lackOf(ring, node, keyspace, reply), any -> new ArrayList<>())
+                            .add("'" + keyspace + "'");
                 }
             }
         });
-        return lacking.isEmpty() ? Optional.empty() : Optional.of(String.join(", ", lacking));
+        return Optional.of(lacking.entrySet().stream()
+                        .map(lack -> lack.getKey().before()
+                                + ProblemText.names(lack.getValue())
+                                + lack.getKey().after())
+                        .collect(Collectors.joining(", ")))
+                .filter(text -> !text.isEmpty());
+    }
+
+    /** The words around the names of keyspaces. */
+    private record Lack(String before, String after) {}
+
+    private static Lack lackOf(EvenRing ring, NodeId node, String keyspace, Optional<MoveReply> reply) {
+        if (reply.isEmpty()) {
+            return new Lack(
+                    node + " must stream ",
+                    " but is down or has lost its data directory; start it, or cancel the job"
+                            + " (if its data is permanently lost, run kv:replace or kv:remove instead)");
+        }
+        return names(reply.get().lacking(), keyspace) || names(reply.get().complete(), keyspace)
+                ? new Lack(node + " is streaming ", problem(reply.get()))
+                : new Lack(node + " does not serve ", "; " + advice(ring, keyspace));
     }
 
     private static String advice(EvenRing ring, String keyspace) {

@@ -36,6 +36,11 @@ abstract class ForwardingMembership implements Membership {
     }
 
     @Override
+    public List<Member> neighbours() {
+        return real.neighbours();
+    }
+
+    @Override
     public MemberStatus statusOf(NodeId node) {
         return real.statusOf(node);
     }

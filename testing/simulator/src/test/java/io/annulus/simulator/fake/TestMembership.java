@@ -45,6 +45,12 @@ public class TestMembership implements Membership {
         return members.values().stream().map(this::view).toList();
     }
 
+    /** There is no gossip. */
+    @Override
+    public List<Member> neighbours() {
+        return List.of();
+    }
+
     @Override
     public Optional<MemberView> member(NodeId node) {
         return Optional.ofNullable(members.get(node)).map(this::view);

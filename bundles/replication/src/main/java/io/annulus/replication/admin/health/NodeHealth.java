@@ -9,6 +9,7 @@ import io.annulus.api.storage.StorageStatus;
 import io.annulus.internal.file.DiskSpace;
 import io.annulus.replication.node.client.Clients;
 import io.annulus.replication.node.context.NodeContext;
+import io.annulus.replication.node.space.LocalDisk;
 import io.annulus.spi.storage.StorageEngine;
 import java.util.Comparator;
 import java.util.List;
@@ -52,6 +53,14 @@ public final class NodeHealth {
                 .flatMap(problems -> problems)
                 .sorted(Comparator.comparing(Problem::impact))
                 .toList();
+    }
+
+    /** Whether this replica refuses ordinary writes, given the node's current problems. */
+    public boolean refusesWrites(List<Problem> problems) {
+        return LocalDisk.isFull(storage.space())
+                || problems.stream()
+                        .anyMatch(problem -> problem.kind().equals(Problem.HUNG_DISK)
+                                || problem.kind().equals(Problem.STORAGE) && problem.stopsService());
     }
 
     /** Blocked callbacks stop service only when no consumer is left to serve. */

@@ -96,6 +96,7 @@ public final class Operations {
     /** Counts a step of an operation. Event loop only. */
     void succeeded(String keyspace, Operation kind, long tookNanos, int timeoutMillis) {
         timesOf(keyspace).succeeded(kind, tookNanos);
+        node.failingCalls().succeeded(keyspace);
         admission.ended(node.now(), tookNanos, timeoutMillis * 1_000_000L);
         readForIds();
     }
@@ -136,6 +137,7 @@ public final class Operations {
             refusal = access.enter(bytes);
         }
         if (refusal.isPresent()) {
+            node.failingCalls().failed(asked.keyspace(), refusal.get());
             stage.completeExceptionally(refusal.get());
             return;
         }
@@ -255,6 +257,7 @@ public final class Operations {
             access.moved(asked.operation() == Operation.GET ? 0 : bytes, valueBytes(result));
             if (!asked.compound()) {
                 timesOf(asked.keyspace()).succeeded(asked.operation(), now - beginNanos);
+                node.failingCalls().succeeded(asked.keyspace());
                 if (!hasWaitedForOthers(result)) {
                     measure(now);
                 }
@@ -278,12 +281,13 @@ public final class Operations {
             access.times().failed(asked.operation(), now - beginNanos, cause);
             if (!asked.compound()) {
                 timesOf(asked.keyspace()).failed(asked.operation(), now - beginNanos, cause);
+                node.failingCalls().failed(asked.keyspace(), cause);
                 if (cause instanceof OverloadedException || hasTimedOutOnLiveOwners(cause, now)) {
                     measure(now);
                 }
             }
             if (unanswered.remove(this)) {
-                stage.deliverFailure(cause);
+                stage.deliverFailure(node.knownCauses().explain(cause));
             }
             access.ended(this);
         }

@@ -76,6 +76,8 @@ public final class NodeContext implements Peers {
     private final RequestAges ages = new RequestAges();
 
     private final SlowDisks slowDisks = new SlowDisks();
+    private final FailingCalls failingCalls = new FailingCalls();
+    private final KnownCauses knownCauses;
     private final InFlightOperations inFlight;
     private final List<Outbox<?, ?>> outboxes = new ArrayList<>();
     private Optional<OtherRegions> otherRegions = Optional.empty();
@@ -95,6 +97,7 @@ public final class NodeContext implements Peers {
         this.messenger = messenger;
         this.membership = membership;
         this.self = self;
+        this.knownCauses = new KnownCauses(self);
         this.ring = new RingInUse(rings);
         this.requests = new PendingRequests<>(
                 this, PendingRequests.Unsent.AT_TIMEOUT, runtime.random().nextLong());
@@ -278,6 +281,14 @@ public final class NodeContext implements Peers {
 
     public SlowDisks slowDisks() {
         return slowDisks;
+    }
+
+    public FailingCalls failingCalls() {
+        return failingCalls;
+    }
+
+    public KnownCauses knownCauses() {
+        return knownCauses;
     }
 
     /** The address of a node that gossip knows. */

@@ -1,0 +1,160 @@
+package io.annulus.replication.admin.health.cluster;
+
+import io.annulus.api.KeyspaceSettings;
+import io.annulus.api.cluster.NodeId;
+import io.annulus.api.ring.KeyspaceQuorum;
+import io.annulus.api.ring.ReplicaSet;
+import io.annulus.api.ring.Replicas;
+import io.annulus.api.ring.Ring;
+import io.annulus.api.ring.RingMember;
+import io.annulus.api.ring.Token;
+import io.annulus.spi.health.ProblemText;
+import io.annulus.spi.ring.RingKeyspaces;
+import java.util.DoubleSummaryStatistics;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * Which default calls fail while some replicas are missing. It looks at every arc, because a sample could miss the one that two missing members
+ * share, and once for all keyspaces with the same quorums. Immutable.
+ */
+final class Availability {
+
+    /**
+     * All that the result depends on.
+     *
+     * @param down members that are marked down, and so get stand-ins
+     * @param withoutReads members that are up, but count toward no read quorum
+     * @param withoutWrites members that are up, but refuse writes
+     */
+    record Facts(
+            Ring ring,
+            List<KeyspaceSettings> keyspaces,
+            Set<NodeId> down,
+            Set<NodeId> withoutReads,
+            Set<NodeId> withoutWrites) {}
+
+    /**
+     * @param reads the part of the keys, 0 to 1, whose reads fail, and likewise the next two
+     * @param spare how many more replicas each key can lose
+     */
+    private record Loss(double reads, double writes, double either, long spare) {}
+
+    private final Facts facts;
+    private final Map<String, Loss> losses = new TreeMap<>();
+
+    Availability(Facts facts) {
+        this.facts = facts;
+        if (facts.ring().owningMembers() == 0
+                || facts.down().isEmpty()
+                        && facts.withoutReads().isEmpty()
+                        && facts.withoutWrites().isEmpty()) {
+            return;
+        }
+        Map<List<Object>, Loss> byQuorums = new HashMap<>();
+        for (KeyspaceSettings keyspace : facts.keyspaces()) {
+            KeyspaceQuorum quorum =
+                    facts.ring().alteredQuorum(keyspace.name()).orElse(RingKeyspaces.quorumOf(keyspace));
+            List<Object> key = List.of(
+                    keyspace.linearizable(), keyspace.sloppy(), quorum.copies(), quorum.reads(), quorum.writes());
+            losses.put(keyspace.name(), byQuorums.computeIfAbsent(key, any -> lossOf(keyspace)));
+        }
+    }
+
+    Facts facts() {
+        return facts;
+    }
+
+    boolean failsCalls() {
+        return losses.values().stream().anyMatch(loss -> loss.either() > 0);
+    }
+
+    /** For keyspaces by name, the part of the keys, 0 to 1, whose reads or writes fail. */
+    Map<String, Double> failing() {
+        return losses.keySet().stream()
+                .collect(Collectors.toMap(name -> name, name -> losses.get(name).either()));
+    }
+
+    /** One or two sentences for the operator. */
+    String effect() {
+        List<String> failing = keyspaces(loss -> loss.either() > 0);
+        if (failing.isEmpty()) {
+            List<String> atRisk = keyspaces(loss -> loss.spare() == 0);
+            return "The quorums hold, so default calls work."
+                    + (atRisk.isEmpty() ? "" : " One more failure can stop them in " + named(atRisk) + ".");
+        }
+        boolean ofReads = !keyspaces(loss -> loss.reads() > 0).isEmpty();
+        boolean ofWrites = !keyspaces(loss -> loss.writes() > 0).isEmpty();
+        DoubleSummaryStatistics parts =
+                failing.stream().mapToDouble(name -> losses.get(name).either()).summaryStatistics();
+        return "Default " + (ofReads && ofWrites ? "reads and writes" : ofReads ? "reads" : "writes") + " fail for "
+                + (parts.getMin() < parts.getMax() ? "up to " : "") + (int) Math.ceil(100 * parts.getMax())
+                + " % of the keys in " + named(failing) + ".";
+    }
+
+    private List<String> keyspaces(Predicate<Loss> condition) {
+        return losses.keySet().stream()
+                .filter(name -> condition.test(losses.get(name)))
+                .toList();
+    }
+
+    private String named(List<String> keyspaces) {
+        return keyspaces.size() > 1 && keyspaces.size() == losses.size()
+                ? "every keyspace"
+                : ProblemText.keyspaces(keyspaces);
+    }
+
+    private Loss lossOf(KeyspaceSettings keyspace) {
+        int bits = Math.max(1, facts.ring().finestArcBits());
+        double part = 1.0 / (1L << bits);
+        long writable = facts.ring().members().stream()
+                .filter(member -> member.weight() > 0 && serves(member, facts.withoutWrites()))
+                .count();
+        Loss all = new Loss(0, 0, 0, Long.MAX_VALUE);
+        for (long arc = 0; arc < 1L << bits; arc++) {
+            Replicas replicas = facts.ring().replicas(new Token(arc << (Long.SIZE - bits), 0), keyspace);
+            ReplicaSet readers = replicas.read();
+            long reads = serving(readers, facts.withoutReads())
+                    - (keyspace.linearizable() ? readers.majority() : readers.reads());
+            long writes = keyspace.linearizable() ? reads : Long.MAX_VALUE;
+            for (ReplicaSet writers : replicas.write()) {
+                writes = Math.min(writes, spareWriters(writers, keyspace, writable));
+            }
+            long spare = Math.min(reads, writes);
+            all = new Loss(
+                    all.reads() + (reads < 0 ? part : 0),
+                    all.writes() + (writes < 0 ? part : 0),
+                    all.either() + (spare < 0 ? part : 0),
+                    Math.min(all.spare(), spare));
+        }
+        return all;
+    }
+
+    /** A stand-in takes the place of an owner that is down, but not of one that refuses. */
+    private long spareWriters(ReplicaSet set, KeyspaceSettings keyspace, long writableMembers) {
+        long owners = serving(set, facts.withoutWrites());
+        if (keyspace.linearizable()) {
+            return owners - set.majority();
+        }
+        long down = set.list().owners().stream()
+                .filter(owner -> facts.down().contains(owner.node()))
+                .count();
+        long standIns = keyspace.sloppy() ? Math.min(down, Math.max(0, writableMembers - owners)) : 0;
+        return owners + standIns - set.writes();
+    }
+
+    private long serving(ReplicaSet set, Set<NodeId> refusing) {
+        return set.list().owners().stream()
+                .filter(owner -> serves(owner, refusing))
+                .count();
+    }
+
+    private boolean serves(RingMember member, Set<NodeId> refusing) {
+        return !facts.down().contains(member.node()) && !refusing.contains(member.node());
+    }
+}
