@@ -38,12 +38,17 @@ groups:
         expr: annulus_keys_without_quorum_ratio > 0
         for: 1m
         labels: {severity: critical}
-        annotations: {summary: "{{ $labels.keyspace }}: some keys have too few replicas up", mend: "Start the nodes that are down, or replace them with kv:replace.", runbook: docs/runbooks/node-lost.md}
+        annotations: {summary: "{{ $labels.keyspace }}: some keys have too few replicas that serve them", mend: "Run kv:status, which names the nodes that are down or full.", runbook: docs/runbooks/node-lost.md}
       - alert: AnnulusProblems
-        expr: annulus_problems > 0
+        expr: max by (job, cluster_name, own_region, kind) (annulus_cluster_problem{severity="warning",kind!="down"} * on (job, instance) group_left (cluster_name, own_region) annulus_info) > 0
         for: 1m
         labels: {severity: warning}
-        annotations: {summary: "{{ $labels.instance }} reports a problem", mend: "Run kv:doctor on the node.", runbook: docs/runbooks/README.md}
+        annotations: {summary: "{{ $labels.cluster_name }} {{ $labels.own_region }} has a problem of kind {{ $labels.kind }}", mend: "Run kv:status on any node.", runbook: docs/runbooks/unhealthy.md}
+      - alert: AnnulusCallsFail
+        expr: max by (job, cluster_name, own_region, kind) (annulus_cluster_problem{severity="error"} * on (job, instance) group_left (cluster_name, own_region) annulus_info) > 0
+        for: 2m
+        labels: {severity: critical}
+        annotations: {summary: "Calls to {{ $labels.cluster_name }} {{ $labels.own_region }} fail because of a problem of kind {{ $labels.kind }}", mend: "Run kv:status on any node.", runbook: docs/runbooks/unhealthy.md}
       - alert: AnnulusLoopDown
         expr: annulus_problem{kind="loop"} > 0
         for: 30s

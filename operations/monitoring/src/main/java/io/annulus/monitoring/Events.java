@@ -21,12 +21,23 @@ public final class Events {
     /** So many are told of one look: when half of a large cluster is cut off, the first say it all. */
     private static final int MOST_OF_A_LOOK = 50;
 
-    private final Facts reader = new Facts();
+    /** A problem that passes within this many looks, such as a component that is starting, is no event. */
+    private static final int LASTING_LOOKS = 5;
+
+    private final Facts reader;
     private final BackupEvents backups = new BackupEvents();
     private Map<String, Fact> facts = Map.of();
 
     /** Written by the thread that looks, read by all. */
     private volatile List<NodeEvent> latest = List.of();
+
+    public Events() {
+        this(LASTING_LOOKS);
+    }
+
+    Events(int lastingLooks) {
+        reader = new Facts(lastingLooks);
+    }
 
     /** Looks for what has changed since the last look, and gives that, the latest last. */
     public List<NodeEvent> look(StatusSample sight) {

@@ -10,6 +10,7 @@ import io.annulus.monitoring.metrics.Words;
 import io.annulus.spi.ring.Movement;
 import io.annulus.spi.storage.Job;
 import io.annulus.spi.storage.QuarantinedRange;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,9 +24,16 @@ final class Facts {
     private static final int CALM_LOOKS = 10;
 
     private final ProblemIds problems = new ProblemIds();
+    private final int lastingLooks;
+    private Map<Long, Integer> looksByProblem = Map.of();
     private Map<String, Long> damaged = Map.of();
     private long refused = -1;
     private int looksSinceRefusal = CALM_LOOKS;
+
+    /** @param lastingLooks how often a problem must have been seen before, to be a fact */
+    Facts(int lastingLooks) {
+        this.lastingLooks = lastingLooks;
+    }
 
     /** The facts of a node that has started, by names that stay. */
     Map<String, Fact> of(Annulus annulus, StatusSample sight) {
@@ -47,8 +55,20 @@ final class Facts {
         damage(sight.damage(), facts);
         sight.work().stream().filter(Facts::isTold).forEach(job -> facts.put("job " + job.number(), job(job)));
         load(node.load().refused(), facts);
-        problems.of(annulus.diagnose()).forEach((id, problem) -> facts.put("problem " + id, problem(id, problem)));
+        problems(annulus.diagnose(), facts);
         return facts;
+    }
+
+    private void problems(List<Problem> current, Map<String, Fact> facts) {
+        Map<Long, Integer> before = looksByProblem;
+        looksByProblem = new HashMap<>();
+        problems.of(current).forEach((id, problem) -> {
+            int looks = before.getOrDefault(id, 0);
+            looksByProblem.put(id, Math.min(lastingLooks, looks + 1));
+            if (looks == lastingLooks || problem.impact() == Problem.Impact.NEEDS_RESTART) {
+                facts.put("problem " + id, problem(id, problem));
+            }
+        });
     }
 
     private static Fact problem(long id, Problem problem) {

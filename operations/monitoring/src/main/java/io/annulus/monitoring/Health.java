@@ -1,13 +1,13 @@
 package io.annulus.monitoring;
 
 import io.annulus.api.Annulus;
+import io.annulus.api.admin.ClusterProblem;
 import io.annulus.api.admin.Problem;
 import io.annulus.api.storage.StorageStatus;
 import io.annulus.api.storage.StorageStatus.State;
 import io.annulus.api.watch.NodeWatch.Question;
 import io.annulus.spi.health.HealthVerdict;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -33,7 +33,7 @@ public final class Health {
             case READY -> unlessStalled(annulus.get(), sight.pulse(), HealthVerdict::notReady);
             case STORAGE -> storage(annulus.get(), sight.damage().size());
             case CLOCK -> clock(sight.pulse());
-            case RING -> ringAndRest(annulus.get());
+            case RING -> ring(annulus.get());
         };
     }
 
@@ -44,20 +44,13 @@ public final class Health {
                 : check.apply(annulus);
     }
 
-    /** Also every problem that the storage check does not show, so that none is missing from all checks. */
-    private static List<String> ringAndRest(Annulus annulus) {
-        Set<String> found = new LinkedHashSet<>(HealthVerdict.notServing(annulus, 0));
-        found.addAll(HealthVerdict.messages(
-                annulus,
-                problem -> !HealthVerdict.isIntended(problem)
-                        && !Set.of(
-                                        Problem.STORAGE,
-                                        Problem.SLOW_DISK,
-                                        Problem.HUNG_DISK,
-                                        Problem.CORRUPTION,
-                                        Problem.DRAIN)
-                                .contains(problem.kind())));
-        return List.copyOf(found);
+    /** The alarms of the cluster. What keeps this node from serving fails the check at once, before it has lasted long enough for an alarm. */
+    private static List<String> ring(Annulus annulus) {
+        List<String> alarms = annulus.clusterProblems().stream()
+                .filter(ClusterProblem::isAlarm)
+                .map(ClusterProblem::message)
+                .toList();
+        return alarms.isEmpty() ? HealthVerdict.notServing(annulus, 0) : alarms;
     }
 
     private static List<String> storage(Annulus annulus, int damage) {

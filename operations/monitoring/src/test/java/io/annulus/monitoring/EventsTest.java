@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class EventsTest {
 
     private final FakeAnnulus node = new FakeAnnulus();
-    private final Events events = new Events();
+    private final Events events = new Events(0);
     private String page;
     private long millis;
 
@@ -153,6 +153,20 @@ class EventsTest {
             assertTold();
         }
         assertTold("overload/ended: this node is no longer overloaded");
+    }
+
+    @Test
+    void aProblemThatPassesWithinSecondsIsNoEvent() {
+        Events patient = new Events();
+        for (int second = 0; second < 20; second++) {
+            report(
+                    Problem.COMPONENT,
+                    second > 0 && second < 6 || second > 9 ? new String[] {"It is disabled."} : new String[0]);
+            patient.look(node.sight(second));
+        }
+        assertEquals(
+                List.of(15L),
+                patient.latest().stream().map(NodeEvent::wallMillis).toList());
     }
 
     @Test

@@ -11,6 +11,7 @@ import io.annulus.api.NodeStatus;
 import io.annulus.api.Operation;
 import io.annulus.api.OperationFigures;
 import io.annulus.api.TombstoneStatus;
+import io.annulus.api.admin.ClusterProblem;
 import io.annulus.api.admin.MapLosses;
 import io.annulus.api.admin.Problem;
 import io.annulus.api.cluster.Endpoint;
@@ -55,6 +56,8 @@ public final class FakeAnnulus {
     public State storage = State.OPEN;
     public String cause = "";
     public List<Problem> diagnosed = List.of();
+    public List<ClusterProblem> listed = List.of();
+    public List<String> keyspaces = List.of("carts");
     public boolean isStrict;
     public AgreedValues agreed = AgreedValues.NONE.with("region", "east");
 
@@ -93,9 +96,10 @@ public final class FakeAnnulus {
             case "problems" -> List.of("a problem");
             case "mapLosses" -> List.of(new MapLosses("carts", 5, 2));
             case "diagnose" -> diagnosed;
+            case "clusterProblems" -> listed;
             case "members" -> IntStream.range(0, nodes).mapToObj(this::view).toList();
             case "ring" -> ring();
-            case "keyspaces" -> List.of(settings());
+            case "keyspaces" -> keyspaces.stream().map(this::settings).toList();
             case "drainStatus" -> drain;
             case "maintenance" -> maintenance;
             case "operations" -> List.of(operations());
@@ -105,8 +109,8 @@ public final class FakeAnnulus {
         });
     }
 
-    private KeyspaceSettings settings() {
-        KeyspaceSettings sloppy = KeyspaceSettings.of("carts", KeyspaceMode.CAUSAL, COPIES);
+    private KeyspaceSettings settings(String name) {
+        KeyspaceSettings sloppy = KeyspaceSettings.of(name, KeyspaceMode.CAUSAL, COPIES);
         return new KeyspaceSettings(
                 sloppy.name(),
                 sloppy.mode(),
@@ -144,6 +148,12 @@ public final class FakeAnnulus {
                 HintStatus.NONE,
                 new LoadStatus(3, 100, 0, 6 + refused, 50, 4, 2),
                 standing != Standing.CONFLICT);
+    }
+
+    /** An entry about node n2. */
+    public static ClusterProblem entry(ClusterProblem.Severity severity, String cause, boolean isNew) {
+        return new ClusterProblem(
+                ClusterProblem.DOWN, severity, List.of(owner(2).node()), cause, "Calls work.", "Start it.", isNew);
     }
 
     /** A member by its number, from 0. */

@@ -3,6 +3,7 @@ package io.annulus.monitoring;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.annulus.api.DrainStatus;
+import io.annulus.api.admin.ClusterProblem;
 import io.annulus.api.admin.Problem;
 import io.annulus.api.ring.RingState.Standing;
 import io.annulus.api.storage.StorageStatus.State;
@@ -63,12 +64,22 @@ class HealthTest {
     }
 
     @Test
-    void aSlowDiskFailsOnlyTheStorageCheck() {
+    void theRingCheckShowsTheAlarmsOfTheCluster() {
+        node.listed = List.of(
+                FakeAnnulus.entry(ClusterProblem.Severity.ERROR, "It has just begun.", true),
+                FakeAnnulus.entry(ClusterProblem.Severity.WARNING, "n2 is down.", false),
+                FakeAnnulus.entry(ClusterProblem.Severity.NOTE, "It is intended.", false));
+
+        assertObjections(Question.READY);
+        assertObjections(Question.RING, "n2 is down. Calls work. Start it.");
+    }
+
+    @Test
+    void aSlowDiskFailsTheStorageCheckAndNotReadiness() {
         node.diagnosed = List.of(Problem.degraded(Problem.SLOW_DISK, "syncs are slow"));
 
         assertObjections(Question.LIVE);
         assertObjections(Question.READY);
-        assertObjections(Question.RING);
         assertObjections(Question.STORAGE, "syncs are slow");
     }
 
@@ -136,7 +147,6 @@ class HealthTest {
         node.diagnosed = List.of(Problem.degraded(Problem.HINTS, "hints wait"));
         assertObjections(Question.LIVE);
         assertObjections(Question.READY);
-        assertObjections(Question.RING, "hints wait");
 
         node.diagnosed = List.of(new Problem(Problem.READS, Problem.Impact.NOT_SERVING, "reads fail"));
         assertObjections(Question.LIVE);

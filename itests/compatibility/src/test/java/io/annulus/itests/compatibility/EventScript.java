@@ -65,7 +65,9 @@ final class EventScript {
                 .limit(100)
                 .map(text -> Problem.degraded(Problem.BACKUP, text))
                 .toList();
-        after(() -> overrides.answer(Annulus.class, "diagnose", many));
+        for (int i = 0; i < CALM_POLLS; i++) {
+            after(() -> overrides.answer(Annulus.class, "diagnose", many));
+        }
         after(() -> overrides.answer(Annulus.class, "diagnose", List.of()));
         for (int i = 0; i < CALM_POLLS; i++) {
             after(overrides::clear);

@@ -18,6 +18,7 @@ import io.annulus.api.NodeStatus;
 import io.annulus.api.Operation;
 import io.annulus.api.OperationFigures;
 import io.annulus.api.ReadResult;
+import io.annulus.api.admin.ClusterProblem;
 import io.annulus.api.admin.Problem;
 import io.annulus.api.admin.RecoveryPlan;
 import io.annulus.api.admin.UpgradeStatus;
@@ -98,6 +99,17 @@ final class RareStates {
         backups();
         overrides.answer(Annulus.class, "diagnose", List.of(Problem.degraded(Problem.HINTS, "a problem")));
         overrides.answer(Annulus.class, "problems", List.of("a problem"));
+        overrides.answer(
+                Annulus.class,
+                "clusterProblems",
+                List.of(new ClusterProblem(
+                        Problem.HINTS,
+                        ClusterProblem.Severity.WARNING,
+                        List.of(DOWN),
+                        "A problem.",
+                        "An effect.",
+                        "Advice.",
+                        false)));
         overrides.answer(NodeWatch.class, "events", List.of(new NodeEvent(1, "node/started", "started", Map.of())));
     }
 

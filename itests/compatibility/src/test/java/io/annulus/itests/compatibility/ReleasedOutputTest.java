@@ -75,6 +75,7 @@ class ReleasedOutputTest {
         OVERRIDES.clear();
         // The host may have problems of its own, such as a nearly full disk.
         OVERRIDES.answer(Annulus.class, "problems", List.of());
+        OVERRIDES.answer(Annulus.class, "clusterProblems", List.of());
     }
 
     @Test

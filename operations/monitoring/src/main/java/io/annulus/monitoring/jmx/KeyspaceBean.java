@@ -52,7 +52,7 @@ public record KeyspaceBean(Annulus annulus, String name) implements KeyspaceMXBe
 
     @Override
     public double getWithoutQuorum() {
-        return Quorums.missing(annulus, settings());
+        return Quorums.failing(annulus).applyAsDouble(settings());
     }
 
     @Override

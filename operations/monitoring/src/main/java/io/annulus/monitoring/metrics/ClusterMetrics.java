@@ -5,6 +5,8 @@ import static io.annulus.monitoring.metrics.Metric.gauge;
 
 import io.annulus.api.Annulus;
 import io.annulus.api.HintStatus;
+import io.annulus.api.KeyspaceSettings;
+import io.annulus.api.admin.ClusterProblem;
 import io.annulus.api.cluster.MemberStatus;
 import io.annulus.api.cluster.NodeId;
 import io.annulus.api.ring.Ring;
@@ -43,12 +45,16 @@ final class ClusterMetrics {
                                     Sample.of(annulus.ring().standing() == standing, "standing", Words.of(standing))))),
             gauge(
                     "annulus_problems",
-                    "Number of problems that need an operator. Run kv:doctor for details.",
+                    "Number of this node's problems that need an operator. Run kv:doctor for details.",
                     one(annulus -> annulus.problems().size())),
             gauge(
                     "annulus_problem",
-                    "Number of problems by kind and impact. Kinds without a problem have no series.",
+                    "Number of this node's problems by kind and impact. Kinds without a problem have no series.",
                     of(ClusterMetrics::problems)),
+            gauge(
+                    "annulus_cluster_problem",
+                    "Number of the cluster's problems that have lasted 5 s, by kind and severity. Kinds without a problem have no series.",
+                    of(ClusterMetrics::alarms)),
             gauge(
                     "annulus_members",
                     "Ring members by status, as this node sees them. A member in maintenance counts only as maintenance, whether up or down.",
@@ -59,10 +65,8 @@ final class ClusterMetrics {
                     one(annulus -> annulus.ring().ring().map(Ring::epoch).orElse(0L))),
             gauge(
                     "annulus_keys_without_quorum_ratio",
-                    "Fraction of keys whose default reads or writes fail because too few replicas are up.",
-                    of(annulus -> RingKeyspaces.of(annulus).stream()
-                            .map(keyspace ->
-                                    Sample.of(Quorums.missing(annulus, keyspace), "keyspace", keyspace.name())))),
+                    "Fraction of keys whose default reads or writes fail because too few replicas are up or accept writes.",
+                    of(ClusterMetrics::withoutQuorum)),
             gauge(
                     "annulus_hint_bytes",
                     "Bytes of hints waiting for hinted handoff, by target node.",
@@ -99,20 +103,38 @@ final class ClusterMetrics {
                         figures.region()));
     }
 
+    private static Stream<Sample> withoutQuorum(Annulus annulus) {
+        ToDoubleFunction<KeyspaceSettings> failing = Quorums.failing(annulus);
+        return RingKeyspaces.of(annulus).stream()
+                .map(keyspace -> Sample.of(failing.applyAsDouble(keyspace), "keyspace", keyspace.name()));
+    }
+
     private static Stream<Sample> problems(Annulus annulus) {
-        return annulus.diagnose().stream()
-                .collect(Collectors.groupingBy(
-                        problem -> List.of(problem.kind(), Words.of(problem.impact())),
-                        LinkedHashMap::new,
-                        Collectors.counting()))
+        return countsByKind(
+                annulus.diagnose().stream().map(problem -> Map.entry(problem.kind(), Words.of(problem.impact()))),
+                "impact");
+    }
+
+    private static Stream<Sample> alarms(Annulus annulus) {
+        return countsByKind(
+                annulus.clusterProblems().stream()
+                        .filter(ClusterProblem::isAlarm)
+                        .map(problem -> Map.entry(problem.kind(), Words.of(problem.severity()))),
+                "severity");
+    }
+
+    /** @param problems the kind of each, and its value of a second label */
+    private static Stream<Sample> countsByKind(Stream<Map.Entry<String, String>> problems, String label) {
+        return problems
+                .collect(Collectors.groupingBy(problem -> problem, LinkedHashMap::new, Collectors.counting()))
                 .entrySet()
                 .stream()
-                .map(entry -> Sample.of(
-                        entry.getValue(),
+                .map(count -> Sample.of(
+                        count.getValue(),
                         "kind",
-                        entry.getKey().get(0),
-                        "impact",
-                        entry.getKey().get(1)));
+                        count.getKey().getKey(),
+                        label,
+                        count.getKey().getValue()));
     }
 
     private static Stream<Sample> members(Annulus annulus) {

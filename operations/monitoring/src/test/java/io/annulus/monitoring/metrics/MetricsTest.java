@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.annulus.api.admin.ClusterProblem;
 import io.annulus.api.admin.Problem;
 import io.annulus.monitoring.FakeAnnulus;
 import java.io.IOException;
@@ -31,6 +32,7 @@ class MetricsTest {
     private final FakeAnnulus node = new FakeAnnulus();
 
     MetricsTest() {
+        node.listed = List.of(FakeAnnulus.entry(ClusterProblem.Severity.WARNING, "n2 is down.", false));
         node.diagnosed = List.of(Problem.degraded(Problem.HINTS, "for n1"), Problem.degraded(Problem.HINTS, "for n2"));
     }
 

@@ -3,6 +3,7 @@ package io.annulus.shell.command;
 import io.annulus.api.Annulus;
 import io.annulus.api.LoadStatus;
 import io.annulus.api.NodeStatus;
+import io.annulus.api.admin.ClusterProblem;
 import io.annulus.api.cluster.Member;
 import io.annulus.api.cluster.MemberStatus;
 import io.annulus.api.cluster.MemberView;
@@ -37,8 +38,8 @@ public final class StatusCommand extends ListAction {
 
     @Option(
             name = "--check",
-            description = "Print only problems, for scripts. Exits with 2 unless this node is serving, has no"
-                    + " problems, and sees every ring member that is not in maintenance as up.")
+            description = "Print only problems, for scripts. Exits with 2 unless the cluster has none, and this node"
+                    + " sees every ring member that is not in maintenance as up.")
     boolean check;
 
     @Override
@@ -67,23 +68,25 @@ public final class StatusCommand extends ListAction {
         }
         if (!noFormat) {
             printNode(out, status);
-            annulus.problems().forEach(mend -> out.println("problem  " + mend));
-            annulus.maintenance()
-                    .forEach((member, left) ->
-                            out.println("away     " + member + ", in maintenance for another " + Spans.duration(left)));
+            annulus.clusterProblems().forEach(entry -> out.println(label(entry) + entry.message()));
             out.println("cluster  " + (problem.isEmpty() ? cluster(members, opinions) : problem));
         }
         print(out, members, shares, opinions, versions);
     }
 
+    private static String label(ClusterProblem entry) {
+        return entry.kind().equals(ClusterProblem.MAINTENANCE) ? "away     " : "problem  ";
+    }
+
+    /** A script that restarts one node after the other must wait for a new problem too, and for a member that is only suspect. */
     private void check(Annulus annulus, PrintStream out) {
-        List<String> wrong = new ArrayList<>(annulus.problems());
+        List<String> wrong = new ArrayList<>(StatusJson.problems(annulus));
         // Who left the ring, or only served clients, may be gone for good.
         Set<NodeId> named = annulus.ring().ring().stream()
                 .flatMap(ring -> ring.members().stream().map(RingMember::node))
                 .collect(Collectors.toSet());
         annulus.members().stream()
-                .filter(view -> view.status() != MemberStatus.UP
+                .filter(view -> view.status() == MemberStatus.SUSPECT
                         && named.contains(view.member().node())
                         && !annulus.maintenance().containsKey(view.member().node()))
                 .map(view -> view.member().node() + " is " + Words.of(view.status()))

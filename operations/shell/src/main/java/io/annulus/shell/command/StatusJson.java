@@ -3,6 +3,7 @@ package io.annulus.shell.command;
 import io.annulus.api.Annulus;
 import io.annulus.api.LoadStatus;
 import io.annulus.api.NodeStatus;
+import io.annulus.api.admin.ClusterProblem;
 import io.annulus.api.cluster.Member;
 import io.annulus.api.cluster.MemberView;
 import io.annulus.api.cluster.NodeId;
@@ -34,12 +35,20 @@ final class StatusJson {
                 .with("membersUp", status.membersUp())
                 .with("membersHeardOf", status.members())
                 .with("hints", status.hints().records())
-                .with("problems", annulus.problems())
+                .with("problems", problems(annulus))
                 .with("maintenanceMillis", maintenance(annulus))
                 .with("storage", fields(status.storage()))
                 .with("load", fields(status.load()))
                 .withEach("rings", opinions.rings(), StatusJson::fields)
                 .withEach("members", members, view -> fields(view, shares, opinions, versions));
+    }
+
+    /** The cluster's problems, without maintenance. */
+    static List<String> problems(Annulus annulus) {
+        return annulus.clusterProblems().stream()
+                .filter(entry -> !entry.kind().equals(ClusterProblem.MAINTENANCE))
+                .map(ClusterProblem::message)
+                .toList();
     }
 
     /** The nodes in maintenance, and how many milliseconds each has left. */

@@ -5,8 +5,8 @@ import io.annulus.api.HintStatus;
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.LoadStatus;
 import io.annulus.api.NodeOpinion;
+import io.annulus.api.admin.ClusterProblem;
 import io.annulus.api.admin.Problem;
-import io.annulus.api.cluster.MemberStatus;
 import io.annulus.api.cluster.NodeId;
 import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.RingMember;
@@ -18,6 +18,7 @@ import io.annulus.spi.health.LossAdvice;
 import io.annulus.spi.metadata.Disposables;
 import io.annulus.spi.ring.AgreedValues;
 import io.annulus.spi.ring.FeatureLevel;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiFunction;
@@ -31,9 +32,9 @@ final class ClusterChecks {
             new Check("node", ClusterChecks::node),
             Check.ofNode("serving", ClusterChecks::serving),
             Check.ofNode("problems", ClusterChecks::problems),
-            Check.ofNode("members-down", ClusterChecks::membersDown),
+            Check.ofNode("members-down", annulus -> listed(annulus, ClusterProblem.DOWN)),
             new Check("members-serving", ClusterChecks::membersServing),
-            Check.ofNode("maintenance", ClusterChecks::maintenance),
+            Check.ofNode("maintenance", annulus -> listed(annulus, ClusterProblem.MAINTENANCE)),
             new Check("ring-agreement", ClusterChecks::ringAgreement),
             Check.ofRing("feature-level", ClusterChecks::featureLevel),
             new Check("copies", ClusterChecks::copies),
@@ -76,55 +77,59 @@ final class ClusterChecks {
             return Stream.empty();
         }
         List<String> problems = annulus.problems();
+        boolean isOutageListed =
+                annulus.clusterProblems().stream().anyMatch(entry -> entry.severity() == ClusterProblem.Severity.ERROR);
         return HealthVerdict.notReady(annulus).stream()
-                .filter(objection -> !problems.contains(objection))
+                .filter(objection -> !isOutageListed && !problems.contains(objection))
                 .flatMap(objection -> Fault.warning(
                         objection,
                         "The node's readiness check fails.",
                         "Wait if the node is starting or joining. Otherwise fix the other findings."));
     }
 
-    /** Among them a second node of this name, and a clock that differs from those of the others. */
+    /** The cluster's list, apart from what another check reports. A problem of this node is an error even if no call fails. */
     private static Stream<Fault> problems(Annulus annulus) {
-        return annulus.diagnose().stream()
-                .filter(problem -> !hasOwnCheck(problem))
-                .flatMap(problem -> HealthVerdict.isIntended(problem)
-                        ? Fault.note(
-                                problem.message(), "The node is configured this way.", "Nothing, if that is intended.")
-                        : Fault.error(
-                                problem.message(), consequence(problem), "Follow the advice in the message above."));
+        NodeId self = annulus.status().self().node();
+        return annulus.clusterProblems().stream()
+                .filter(entry ->
+                        !Set.of(ClusterProblem.DOWN, ClusterProblem.MAINTENANCE).contains(entry.kind()))
+                .filter(entry -> !(entry.nodes().equals(List.of(self)) && hasOwnCheck(entry, annulus)))
+                .flatMap(entry -> fault(entry, entry.nodes().contains(self)));
     }
 
-    private static boolean hasOwnCheck(Problem problem) {
-        return problem.kind().equals(Problem.STANDING)
-                || problem.kind().equals(Problem.CORRUPTION)
-                || problem.kind().equals(Problem.STORAGE) && problem.stopsService();
+    private static boolean hasOwnCheck(ClusterProblem entry, Annulus annulus) {
+        return entry.kind().equals(Problem.STANDING)
+                || entry.kind().equals(Problem.CORRUPTION)
+                || entry.kind().equals(Problem.STORAGE)
+                        && HealthVerdict.fenced(annulus.status().storage()).isPresent();
     }
 
-    private static String consequence(Problem problem) {
-        return switch (problem.impact()) {
-            case NEEDS_RESTART -> "The node is not serving requests, and its liveness check fails.";
-            case NOT_SERVING -> "The node is not serving requests, and its readiness check fails.";
-            case DEGRADED -> "The node is degraded until the problem is fixed.";
+    private static Stream<Fault> listed(Annulus annulus, String kind) {
+        return annulus.clusterProblems().stream()
+                .filter(entry -> entry.kind().equals(kind))
+                .flatMap(entry -> fault(entry, false));
+    }
+
+    private static Stream<Fault> fault(ClusterProblem entry, boolean isOwn) {
+        Finding.Severity severity = switch (entry.severity()) {
+            case ERROR -> Finding.Severity.ERROR;
+            case WARNING -> isOwn ? Finding.Severity.ERROR : Finding.Severity.WARNING;
+            case NOTE -> Finding.Severity.NOTE;
         };
+        return Stream.of(new Fault(severity, entry.cause(), entry.effect(), entry.advice()));
     }
 
-    private static Stream<Fault> membersDown(Annulus annulus) {
-        return annulus.members().stream()
-                .filter(view -> view.status() == MemberStatus.DOWN
-                        && isExpected(annulus, view.member().node()))
-                .flatMap(view -> Fault.warning(
-                        view.member().node() + " has been silent for " + view.silentMillis() / 1_000 + " s",
-                        "Its replicas are unavailable, and the tombstones of its arcs cannot be purged until it returns.",
-                        "Start the node or fix the network. " + lossAdvice(annulus)));
-    }
-
-    /** The check "serving" covers this node. */
+    /** Asks the nodes directly, because a report takes seconds to be listed, and none is sent below feature level 5. */
     private static Stream<Fault> membersServing(Patient patient) {
         return patient.annulus().stream().flatMap(annulus -> {
-            NodeId self = annulus.status().self().node();
+            Set<NodeId> covered = annulus.clusterProblems().stream()
+                    .filter(entry -> entry.severity() == ClusterProblem.Severity.ERROR
+                            || entry.kind().equals(Problem.STANDING))
+                    .flatMap(entry -> entry.nodes().stream())
+                    .collect(Collectors.toCollection(HashSet::new));
+            covered.add(annulus.status().self().node());
             return patient.others().opinions().entrySet().stream()
-                    .filter(other -> !other.getKey().equals(self))
+                    .filter(other -> !covered.contains(other.getKey()))
                     .flatMap(other -> memberServing(annulus, other.getKey(), other.getValue()));
         });
     }
@@ -144,14 +149,6 @@ final class ClusterChecks {
                 .ring()
                 .map(ring -> LossAdvice.of(ring, annulus.members()).text())
                 .orElse("");
-    }
-
-    private static Stream<Fault> maintenance(Annulus annulus) {
-        return annulus.maintenance().entrySet().stream()
-                .flatMap(node -> Fault.note(
-                        node.getKey() + " is in maintenance for another " + Spans.duration(node.getValue()),
-                        "Reads prefer other replicas, and the node is not reported if it goes down.",
-                        "To end maintenance early, run kv:maintenance off on that node or restart it."));
     }
 
     /** Who only served clients, or has lost its place in the ring, may be gone for ever; who is in maintenance will be back. */

@@ -20,6 +20,7 @@ import io.annulus.api.Reach;
 import io.annulus.api.ReplicaAnswer;
 import io.annulus.api.ReplicaHolding;
 import io.annulus.api.TombstoneStatus;
+import io.annulus.api.admin.ClusterProblem;
 import io.annulus.api.admin.MapLosses;
 import io.annulus.api.admin.Problem;
 import io.annulus.api.cluster.Endpoint;
@@ -34,6 +35,7 @@ import io.annulus.api.ring.RingState.Standing;
 import io.annulus.api.storage.StorageStatus;
 import io.annulus.shell.CommandException;
 import io.annulus.shell.Console;
+import io.annulus.shell.FakeProblems;
 import io.annulus.shell.Installation;
 import io.annulus.shell.Keyspaces;
 import io.annulus.shell.Node;
@@ -420,6 +422,11 @@ final class FakeNode implements Annulus {
         public RingMember ownerOf(int arc) {
             return arc == 0 ? FIRST : SECOND;
         }
+    }
+
+    @Override
+    public List<ClusterProblem> clusterProblems() {
+        return FakeProblems.of(this);
     }
 
     @Override

@@ -113,7 +113,8 @@ class NodeCommandsTest extends CommandFixture {
         status.check = true;
         status.run(node.node(), out);
 
-        assertEquals("another node uses the name node1\nn2 is down\n", printed());
+        assertEquals(
+                "another node uses the name node1 Calls work. Fix it.\nn2 is down. Calls work. Fix it.\n", printed());
     }
 
     @Test
@@ -123,7 +124,7 @@ class NodeCommandsTest extends CommandFixture {
         status.check = true;
         status.run(node.node(), out);
 
-        assertEquals("another node uses the name node1\n", printed());
+        assertEquals("another node uses the name node1 Calls work. Fix it.\n", printed());
     }
 
     @Test

@@ -16,6 +16,7 @@ import io.annulus.api.OperationFigures;
 import io.annulus.api.Reach;
 import io.annulus.api.ReplicaHolding;
 import io.annulus.api.TombstoneStatus;
+import io.annulus.api.admin.ClusterProblem;
 import io.annulus.api.admin.MapLosses;
 import io.annulus.api.admin.Problem;
 import io.annulus.api.cluster.Endpoint;
@@ -26,6 +27,7 @@ import io.annulus.api.cluster.NodeId;
 import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.RingState;
 import io.annulus.api.storage.StorageStatus;
+import io.annulus.shell.FakeProblems;
 import io.annulus.simulator.fake.TestRing;
 import io.annulus.spi.health.Monitored;
 import io.annulus.spi.health.ProblemBoard;
@@ -197,6 +199,11 @@ final class FakeCluster implements Annulus, Monitored {
     @Override
     public CompletionStage<Set<NodeId>> awaitHints(int timeoutMillis) {
         throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public List<ClusterProblem> clusterProblems() {
+        return FakeProblems.of(this);
     }
 
     @Override
