@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Who copies how much from whom while the ring changes. It is reckoned once for each ring. One thread. */
 public final class Moves {
@@ -42,17 +43,21 @@ public final class Moves {
 
     private static List<Move> reckon(Ring ring, List<KeyspaceSettings> keyspaces) {
         List<Move> all = new ArrayList<>();
-        for (RingMember member : ring.members()) {
+        List<NodeId> nodes = Stream.concat(ring.members().stream(), ring.targetMembers().stream())
+                .map(RingMember::node)
+                .distinct()
+                .toList();
+        for (NodeId node : nodes) {
             Map<NodeId, Double> sources = new TreeMap<>();
             for (KeyspaceSettings keyspace : keyspaces) {
-                for (RangeCopy range : StoreRing.of(ring).copiesFor(member.node(), keyspace)) {
+                for (RangeCopy range : StoreRing.of(ring).copiesFor(node, keyspace)) {
                     double part = lengthOf(range)
                             / keyspaces.size()
                             / Math.max(1, range.sources().size());
                     range.sources().forEach(source -> sources.merge(source.node(), part, Double::sum));
                 }
             }
-            sources.forEach((source, share) -> all.add(new Move(source, member.node(), share)));
+            sources.forEach((source, share) -> all.add(new Move(source, node, share)));
         }
         return all;
     }

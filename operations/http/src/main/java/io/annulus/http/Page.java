@@ -26,7 +26,9 @@ public record Page(String type, byte[] bytes) {
             "draw.js", SCRIPT,
             "ring.js", SCRIPT,
             "charts.js", SCRIPT,
-            "problems.js", SCRIPT,
+            "banner.js", SCRIPT,
+            "live.js", SCRIPT,
+            "tables.js", SCRIPT,
             "page.css", "text/css; charset=utf-8",
             "icon.svg", "image/svg+xml");
 

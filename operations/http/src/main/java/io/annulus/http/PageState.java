@@ -2,23 +2,17 @@ package io.annulus.http;
 
 import io.annulus.api.Annulus;
 import io.annulus.api.KeyspaceSettings;
-import io.annulus.api.NodeOpinion;
-import io.annulus.api.NodeReport;
 import io.annulus.api.OperationFigures;
+import io.annulus.api.admin.ClusterProblem;
+import io.annulus.api.admin.Problem;
 import io.annulus.api.backup.BackupStatus;
-import io.annulus.api.cluster.MemberStatus;
-import io.annulus.api.cluster.MemberView;
-import io.annulus.api.cluster.NodeId;
-import io.annulus.api.net.PeerTraffic;
 import io.annulus.api.region.LinkStatus;
 import io.annulus.api.ring.Ring;
-import io.annulus.api.ring.RingChange;
 import io.annulus.api.ring.RingJob;
-import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.Token;
 import io.annulus.api.watch.NodeEvent;
 import io.annulus.monitoring.metrics.Words;
-import io.annulus.monitoring.quorum.Shares;
+import io.annulus.spi.health.ProblemText;
 import io.annulus.spi.health.Quorums;
 import io.annulus.spi.map.MapDescription;
 import io.annulus.spi.metadata.BackupState;
@@ -28,10 +22,7 @@ import io.annulus.support.json.Json;
 import io.annulus.support.json.JsonObject;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.function.ToLongFunction;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -48,27 +39,64 @@ public final class PageState {
     /** The data of a moment, on one line. */
     public static String of(Scene scene) {
         Annulus annulus = scene.annulus();
+        ToDoubleFunction<KeyspaceSettings> failing = Quorums.failing(annulus);
+        Map<String, List<OperationFigures>> operations =
+                annulus.operations().stream().collect(Collectors.groupingBy(OperationFigures::keyspace));
         return Json.of(new JsonObject()
                 .with("at", scene.wallMillis())
                 .with("self", annulus.status().self().node().name())
                 .with("region", scene.figures().region())
                 .with("standing", Words.of(annulus.ring().standing()))
-                .with("explanation", annulus.ring().explanation())
-                .with("serving", annulus.status().serving())
-                .with("problems", annulus.problems())
+                .withEach(
+                        "problems",
+                        annulus.clusterProblems().stream()
+                                .filter(problem -> !problem.isNew())
+                                .toList(),
+                        PageState::problem)
                 .with("epoch", annulus.ring().ring().map(Ring::epoch).orElse(0L))
                 .with("parts", annulus.ring().ring().map(PageState::parts).orElse(List.of()))
-                .with("nodes", nodes(scene))
-                .withEach("keyspaces", annulus.keyspaces(), keyspace -> keyspace(keyspace, annulus))
+                .with("nodes", new NodeRows(scene).all())
+                .withEach(
+                        "keyspaces",
+                        annulus.keyspaces(),
+                        keyspace -> keyspace(keyspace, annulus)
+                                .with("withoutQuorum", failing.applyAsDouble(keyspace))
+                                .withEach(
+                                        "operations",
+                                        operations.getOrDefault(keyspace.name(), List.of()),
+                                        PageState::operation))
                 .withEach("regions", scene.figures().links(), PageState::region)
                 .with("backups", backups(BackupState.of(AgreedValues.of(annulus.ring()))))
-                .with("storage", Words.of(annulus.status().storage().state()))
                 .with("reportsAt", scene.heard().reportsMillis())
                 .withEach("moves", scene.moves(), PageState::move)
                 .with("history", history(scene))
                 .withEach("changes", scene.changes(), PageState::change)
                 .withEach("work", scene.work(), PageState::work)
                 .withEach("events", scene.events().stream().limit(MOST_EVENTS).toList(), PageState::event));
+    }
+
+    /** The data of a host whose node does not run: only the problem, with its causes. */
+    public static String withoutNode(List<String> causes, long wallMillis) {
+        List<String> advice = causes.isEmpty() ? List.of("It may still be starting.") : causes;
+        ClusterProblem problem = new ClusterProblem(
+                Problem.COMPONENT,
+                ClusterProblem.Severity.ERROR,
+                List.of(),
+                "This node has not started.",
+                "It serves no calls, and knows nothing about the other nodes.",
+                String.join(" ", advice) + " kv:doctor and the node's log have the details.",
+                false);
+        return Json.of(
+                new JsonObject().with("at", wallMillis).withEach("problems", List.of(problem), PageState::problem));
+    }
+
+    private static JsonObject problem(ClusterProblem problem) {
+        return new JsonObject()
+                .with("kind", problem.kind())
+                .with("severity", Words.of(problem.severity()))
+                .with("cause", problem.cause())
+                .with("effect", problem.effect())
+                .with("advice", problem.advice());
     }
 
     private static JsonObject move(Moves.Move move) {
@@ -93,66 +121,13 @@ public final class PageState {
                         .toList();
     }
 
-    /** Who has left the ring and is silent is missed by nobody. */
-    private static List<JsonObject> nodes(Scene scene) {
-        Optional<Ring> ring = scene.annulus().ring().ring();
-        Map<NodeId, Double> shares = ring.map(Shares::of).orElse(Map.of());
-        Set<NodeId> named = ring.stream()
-                .flatMap(known -> known.members().stream().map(RingMember::node))
-                .collect(Collectors.toSet());
-        return scene.annulus().members().stream()
-                .filter(view -> view.status() == MemberStatus.UP
-                        || named.contains(view.member().node()))
-                .map(view -> node(view, scene, shares.getOrDefault(view.member().node(), 0.0)))
-                .toList();
-    }
-
-    private static JsonObject node(MemberView view, Scene scene, double share) {
-        NodeId id = view.member().node();
-        Heard heard = scene.heard();
-        Optional<RingMember> owner = scene.annulus().ring().ring().stream()
-                .flatMap(ring -> ring.members().stream())
-                .filter(member -> member.node().equals(id))
-                .findFirst();
-        long roundTripMicros = scene.figures().peers().stream()
-                .filter(peer -> peer.peer().equals(view.member().endpoint()))
-                .mapToLong(PeerTraffic::roundTripMicros)
-                .max()
-                .orElse(-1);
-        return new JsonObject()
-                .with("name", id.name())
-                .with("endpoint", view.member().endpoint().toString())
-                .with("rack", owner.map(RingMember::rack).orElse(view.member().rack()))
-                .with("weight", owner.map(RingMember::weight).orElse(0))
-                .with("share", share)
-                .with("status", Words.of(view.status()))
-                .with("silentMillis", view.silentMillis())
-                .with("maintenanceMillis", scene.annulus().maintenance().getOrDefault(id, 0L))
-                .with("roundTripMicros", roundTripMicros)
-                .withIfPresent(
-                        "says", Optional.ofNullable(heard.opinions().get(id)).map(PageState::opinion))
-                .withIfPresent(
-                        "report", Optional.ofNullable(heard.reports().get(id)).map(NodeReport::figures))
-                .with("outOfStep", heard.outOfStep().contains(id))
-                .with("toCopy", progress(id, scene, RingJob.Progress::ranges))
-                .with("copied", progress(id, scene, RingJob.Progress::done));
-    }
-
-    private static long progress(NodeId node, Scene scene, ToLongFunction<RingJob.Progress> figure) {
-        return scene.changes().stream()
-                .filter(job -> !job.state().isEnd())
-                .flatMap(job -> job.progress().stream())
-                .filter(progress -> progress.node().equals(node))
-                .mapToLong(figure)
-                .sum();
-    }
-
     private static JsonObject backups(BackupState state) {
         return new JsonObject()
                 .withIfPresent("running", state.running().map(PageState::backup))
                 .withIfPresent("lastGood", state.lastGood().map(PageState::backup))
                 .withIfPresent("lastIncomplete", state.lastIncomplete().map(PageState::backup))
                 .withIfPresent("failed", state.failed().map(PageState::backup))
+                .with("failure", state.failure())
                 .withIfPresent("restoring", state.restoring().map(name -> Map.of("name", name)));
     }
 
@@ -170,17 +145,6 @@ public final class PageState {
                 .withEach("points", scene.history(), History.Point::numbers);
     }
 
-    private static JsonObject opinion(NodeOpinion opinion) {
-        Map<String, Object> beliefs = new TreeMap<>();
-        opinion.beliefs().forEach((node, status) -> beliefs.put(node.name(), Words.of(status)));
-        return new JsonObject()
-                .with("standing", Words.of(opinion.standing()))
-                .with("serving", opinion.serving())
-                .with("epoch", opinion.ringEpoch())
-                .with("hintBytes", opinion.hints().bytes())
-                .with("beliefs", beliefs);
-    }
-
     private static JsonObject keyspace(KeyspaceSettings settings, Annulus annulus) {
         return new JsonObject()
                 .with("name", settings.name())
@@ -189,14 +153,7 @@ public final class PageState {
                         "map", MapDescription.of(annulus.ring(), settings).map(MapDescription::text))
                 .with("copies", settings.copies())
                 .with("reads", settings.reads())
-                .with("writes", settings.writes())
-                .with("withoutQuorum", Quorums.missing(annulus, settings))
-                .with(
-                        "operations",
-                        annulus.operations().stream()
-                                .filter(figures -> figures.keyspace().equals(settings.name()))
-                                .map(PageState::operation)
-                                .toList());
+                .with("writes", settings.writes());
     }
 
     private static JsonObject region(LinkStatus link) {
@@ -222,7 +179,7 @@ public final class PageState {
     private static JsonObject change(RingJob job) {
         return new JsonObject()
                 .with("id", job.id())
-                .withEach("what", job.changes(), RingChange::toString)
+                .with("what", job.changes().isEmpty() ? "Job " + job.id() : ProblemText.names(job.changes()))
                 .with("state", Words.of(job.state()))
                 .with("explanation", job.explanation())
                 .with(
@@ -240,7 +197,7 @@ public final class PageState {
     private static JsonObject work(Job job) {
         return new JsonObject()
                 .with("id", job.number())
-                .with("what", List.of(job.name()))
+                .with("what", job.name())
                 .with("state", Words.of(job.state()))
                 .with("explanation", job.cause().map(Throwable::getMessage).orElse(""))
                 .with("done", job.done())

@@ -1,5 +1,8 @@
 package io.annulus.http;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
 import io.annulus.support.json.Json;
 import java.io.BufferedReader;
 import java.io.File;
@@ -21,13 +24,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Chromium without a window, driven by the WebDriver protocol (W3C). */
-final class Browser implements AutoCloseable {
+public final class Browser implements AutoCloseable {
 
     /** Keys as the protocol names them. */
     static final String TAB = "\uE004";
 
     static final String DOWN = "\uE015";
 
+    private static final String TRUE = "{\"value\":true}";
     private static final Pattern PORT = Pattern.compile("successfully on port (\\d+)");
     private static final Pattern SESSION = Pattern.compile("\"sessionId\":\"([^\"]+)\"");
 
@@ -36,8 +40,15 @@ final class Browser implements AutoCloseable {
     private final String address;
     private final String session;
 
-    /** Starts one with what the path has. */
-    Browser(Path chromium, Path chromedriver, Path profile) throws IOException, InterruptedException {
+    /** Skips the test unless Chromium and its driver are on the path: Debian has them as chromium and chromium-driver. */
+    public static Browser start(Path profile) throws IOException, InterruptedException {
+        Optional<Path> chromium = program("chromium");
+        Optional<Path> driver = program("chromedriver");
+        assumeTrue(chromium.isPresent() && driver.isPresent(), "there is no chromium, or no chromedriver");
+        return new Browser(chromium.get(), driver.get(), profile);
+    }
+
+    private Browser(Path chromium, Path chromedriver, Path profile) throws IOException, InterruptedException {
         driver = new ProcessBuilder(chromedriver.toString(), "--port=0")
                 .redirectErrorStream(true)
                 .start();
@@ -76,7 +87,7 @@ final class Browser implements AutoCloseable {
     }
 
     /** A program by its name, if there is one. */
-    static Optional<Path> program(String name) {
+    private static Optional<Path> program(String name) {
         return Arrays.stream(System.getenv("PATH").split(File.pathSeparator))
                 .map(directory -> Path.of(directory, name))
                 .filter(Files::isExecutable)
@@ -93,7 +104,7 @@ final class Browser implements AutoCloseable {
         throw new IOException("chromedriver did not start");
     }
 
-    void open(String url) throws IOException, InterruptedException {
+    public void open(String url) throws IOException, InterruptedException {
         post(session + "/url", Map.of("url", url));
     }
 
@@ -105,7 +116,7 @@ final class Browser implements AutoCloseable {
     }
 
     /** Gives the page the size of another screen. */
-    void narrow(int width, int height) throws IOException, InterruptedException {
+    public void narrow(int width, int height) throws IOException, InterruptedException {
         Map<String, Object> screen = Map.of("width", width, "height", height, "deviceScaleFactor", 1, "mobile", true);
         post(session + "/goog/cdp/execute", Map.of("cmd", "Emulation.setDeviceMetricsOverride", "params", screen));
     }
@@ -116,20 +127,25 @@ final class Browser implements AutoCloseable {
         post(session + "/actions", Map.of("actions", List.of(Map.of("type", "key", "id", "keys", "actions", press))));
     }
 
-    /** Looks before each frame until an expression is true; fails after half a minute. */
-    void await(String expression) throws IOException, InterruptedException {
-        post(
-                session + "/execute/async",
-                Map.of(
-                        "script",
-                        "const done = arguments[0]; const look = () => (" + expression
-                                + ") ? done(true) : requestAnimationFrame(look); look();",
-                        "args",
-                        List.of()));
+    /** Waits until an expression is true. After half a minute, fails with the text of the page. */
+    public void await(String expression) throws IOException, InterruptedException {
+        String script = "const done = arguments[0], end = Date.now() + 29000; const look = () => (" + expression
+                + ") ? done(true) : Date.now() > end ? done(document.body.innerText) : setTimeout(look, 20); look();";
+        assertEquals(TRUE, post(session + "/execute/async", Map.of("script", script, "args", List.of())), expression);
+    }
+
+    /** Waits until the first element that matches a selector has a text in it. */
+    public void awaitText(String selector, String text) throws IOException, InterruptedException {
+        await("document.querySelector(" + Json.of(selector) + ")?.textContent.includes(" + Json.of(text) + ")");
+    }
+
+    /** Fails with the text of the page unless an expression is true now. */
+    public void check(String expression) throws IOException, InterruptedException {
+        assertEquals(TRUE, ask("(" + expression + ") === true || document.body.innerText"), expression);
     }
 
     /** The answer holds the value of the expression as JSON. */
-    String ask(String expression) throws IOException, InterruptedException {
+    public String ask(String expression) throws IOException, InterruptedException {
         return post(session + "/execute/sync", Map.of("script", "return " + expression, "args", List.of()));
     }
 
@@ -138,7 +154,7 @@ final class Browser implements AutoCloseable {
         return post(session + "/se/log", Map.of("type", "browser"));
     }
 
-    void photograph(Path file) throws IOException, InterruptedException {
+    public void photograph(Path file) throws IOException, InterruptedException {
         String answer =
                 send(HttpRequest.newBuilder(URI.create(session + "/screenshot")).GET());
         String picture = answer.substring(answer.indexOf(":\"") + 2, answer.lastIndexOf('"'));

@@ -28,19 +28,23 @@ final class FakeScene {
 
     /** A node leaves, and the storage merges; the second node suspects the first. */
     static Scene scene(FakeAnnulus node) {
+        return scene(node, RingJob.State.COPYING, Job.State.RUNNING, 900);
+    }
+
+    static Scene scene(FakeAnnulus node, RingJob.State change, Job.State compaction, double perSecond) {
         NodeOpinion opinion = new NodeOpinion(
                 7, 8, Standing.OWNER, true, HintStatus.NONE, Map.of(owner(0).node(), MemberStatus.SUSPECT));
         RingJob leaving = new RingJob(
                 8,
                 List.of(new RingChange.Leave(owner(3).node())),
-                RingJob.State.COPYING,
+                change,
                 1 << 20,
                 List.of(new RingJob.Progress(owner(0).node(), 10, 4, 1_000, "")),
                 "new owners copy");
         Job merging = fake(Job.class, (method, arguments) -> switch (method) {
             case "number" -> 3L;
             case "name" -> "compaction of carts";
-            case "state" -> Job.State.RUNNING;
+            case "state" -> compaction;
             case "done" -> 40L;
             case "total" -> 50L;
             case "cause" -> Optional.empty();
@@ -60,8 +64,8 @@ final class FakeScene {
                 new Heard(Map.of(owner(1).node(), opinion), Map.of(owner(0).node(), report), NOW, 7, Set.of()),
                 List.of(new Moves.Move(owner(3).node(), owner(0).node(), 0.1)),
                 List.of(
-                        new History.Point(NOW - 10_000, 700, 200, 1_500, 800, 9_000),
-                        new History.Point(NOW - 5_000, 900, 300, 2_500, 700, 6_000)),
+                        new History.Point(NOW - 10_000, 700, 200, 1_500, -1, -1),
+                        new History.Point(NOW - 5_000, perSecond, 300, 2_500, 700, 6_000)),
                 List.of(leaving),
                 List.of(merging),
                 List.of(new NodeEvent(NOW, "member/up", "<b>bold</b> is up", Map.of())),

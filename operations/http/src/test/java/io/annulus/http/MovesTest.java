@@ -41,14 +41,15 @@ class MovesTest {
         assertEquals(List.of(), moves.of(ring(), KEYSPACES));
     }
 
-    /** The third node takes a quarter of the keys. */
+    /** The third node joins, and takes a quarter of the keys. */
     private Ring ring() {
         return (Ring) Proxy.newProxyInstance(
                 Ring.class.getClassLoader(),
                 new Class<?>[] {StoreRing.class},
                 (proxy, method, arguments) -> switch (method.getName()) {
                     case "epoch" -> 7L;
-                    case "members" -> members;
+                    case "members" -> members.subList(0, 2);
+                    case "targetMembers" -> members;
                     case "movement" -> movement;
                     case "copiesFor" -> copiesFor((NodeId) arguments[0]);
                     default -> throw new UnsupportedOperationException(method.getName());

@@ -2,109 +2,84 @@ package io.annulus.http;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assumptions.abort;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
+import io.annulus.api.admin.ClusterProblem.Severity;
+import io.annulus.api.ring.RingJob;
 import io.annulus.monitoring.FakeAnnulus;
+import io.annulus.spi.storage.Job;
+import io.annulus.support.json.Json;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
+import java.io.InputStream;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.LinkedBlockingQueue;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The page in a browser, where there is one: Debian has it as chromium and chromium-driver. Leaves its pictures in target. */
+/** What the page makes of frames and refusals, in a browser. Leaves its pictures in target. */
 @Tag("slow")
 class RingPageTest {
 
     private static final Path PICTURES = Path.of("target");
+    private static final String LONG_NAME = "a-keyspace-with-a-name-that-is-as-long-as-a-name-may-ever-be";
+    private static final String IS_STALE = "document.body.classList.contains('stale')";
 
-    /** What the page is sent, one after the other; an empty one ends it. */
-    private final BlockingQueue<String> frames = new LinkedBlockingQueue<>();
+    private static Browser browser;
 
-    private final ExecutorService threads = Executors.newCachedThreadPool();
     private final FakeAnnulus node = new FakeAnnulus();
-    private HttpServer server;
-    private Browser browser;
+    private PageServer server;
+
+    @BeforeAll
+    static void startBrowser(@TempDir Path profile) throws IOException, InterruptedException {
+        browser = Browser.start(profile);
+    }
+
+    @AfterAll
+    static void closeBrowser() throws IOException {
+        if (browser != null) {
+            browser.close();
+        }
+    }
 
     @BeforeEach
-    void open(@TempDir Path profile) throws IOException, InterruptedException {
-        Optional<Path> chromium = Browser.program("chromium");
-        Optional<Path> driver = Browser.program("chromedriver");
-        assumeTrue(chromium.isPresent() && driver.isPresent(), "there is no chromium, or no chromedriver");
+    void open() throws IOException, InterruptedException {
         node.down.add(2);
-        frames.add(PageState.of(FakeScene.scene(node)));
-        server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        server.setExecutor(threads);
-        server.createContext("/annulus/", this::serve);
-        server.start();
-        try {
-            browser = new Browser(chromium.get(), driver.get(), profile);
-        } catch (IOException e) {
-            abort("chromium does not start here: " + e.getMessage());
-        }
-        browser.open("http://127.0.0.1:" + server.getAddress().getPort() + "/annulus/");
+        node.listed = List.of(FakeAnnulus.entry(Severity.WARNING, "n2 is down.", false));
+        server = new PageServer();
+        send();
+        browser.narrow(1_280, 1_500);
+        browser.prefer("light");
+        browser.open(server.page().toString());
         awaitNodes(4);
     }
 
     @AfterEach
-    void close() throws IOException {
-        frames.add("");
-        if (browser != null) {
-            browser.close();
-        }
-        if (server != null) {
-            server.stop(0);
-        }
-        threads.shutdownNow();
-    }
-
-    private void serve(HttpExchange exchange) throws IOException {
-        String path = exchange.getRequestURI().getPath().substring("/annulus/".length());
-        exchange.getResponseHeaders().set("Content-Security-Policy", Page.POLICY);
-        if (path.equals("live")) {
-            exchange.getResponseHeaders().set("Content-Type", "text/event-stream; charset=utf-8");
-            exchange.sendResponseHeaders(200, 0);
-            try {
-                for (String frame = frames.take(); !frame.isEmpty(); frame = frames.take()) {
-                    exchange.getResponseBody().write(("data: " + frame + "\n\n").getBytes(StandardCharsets.UTF_8));
-                    exchange.getResponseBody().flush();
-                }
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-            }
-        } else {
-            Page page = Page.at(path).orElseThrow();
-            exchange.getResponseHeaders().set("Content-Type", page.type());
-            exchange.sendResponseHeaders(200, page.bytes().length);
-            exchange.getResponseBody().write(page.bytes());
-        }
-        exchange.close();
+    void close() throws IOException, InterruptedException {
+        browser.open("about:blank");
+        browser.console();
+        server.close();
     }
 
     @Test
     void showsTheClusterAsANodeSeesIt() throws IOException, InterruptedException {
-        assertAnswer("\"Annulus: n0 in region east\"", "document.title");
-        assertAnswer("\"as seen by n0 in region east\"", text("#opinion"));
-        assertAnswer("4", "document.querySelectorAll('#ring .node').length");
-        assertAnswer("\"n2\"", "document.querySelector('#ring .node.down').dataset.name");
-        assertAnswer("\"n0 streams from n3\"", text("#ring .move title"));
-        assertAnswer("\"3 of 4\"", text("#ring .count"));
-        assertAnswer("\"down for 60 s\"", text("#nodes tbody tr:nth-child(3) td:nth-child(4)"));
-        assertAnswer("\"900 operations per second\"", text("#rate-now"));
-        assertAnswer("\"\"", text("#link"));
+        assertText("title", "Annulus: n0 in region east");
+        assertText("#opinion", "as seen by n0 in region east");
+        browser.check("document.querySelector('#ring .node.down').dataset.name === 'n2'");
+        assertText("#ring .move title", "n0 streams from n3");
+        assertText("#ring .count", "3 of 4");
+        assertText("#nodes tbody tr:nth-child(3) td:nth-child(2)", "down for 60 s");
+        assertText("#rate-now", "900 operations per second");
         String console = browser.console();
         // Without a network, the browser's own start page logs messages too.
         assertFalse(console.replace("\"message\":\"chrome://", "").contains("\"message\""), console);
@@ -113,88 +88,174 @@ class RingPageTest {
         browser.photograph(PICTURES.resolve("ring-page-dark.png"));
     }
 
+    /** In the scene, n1 suspects n0. That is an old opinion, and no problem unless the node lists it. */
     @Test
-    void saysPlainlyWhatIsWrong() throws IOException, InterruptedException {
-        assertAnswer("\"3 problems\"", text("#summary"));
-        assertAnswer("\"a problem\"", text("#problems li"));
-        assertAnswer("\"n2 is down: no response for 60 s.\"", text("#problems li:nth-child(2)"));
-        assertAnswer(
-                "\"n1 marks n0 suspect, but n0 sees it as up. Check the network between n1 and n0.\"",
-                text("#problems li:nth-child(3)"));
+    void showsTheNodesListWholeAndAddsNothing() throws IOException, InterruptedException {
+        assertText("#summary", "1 problem");
+        assertText("#problems", "Warningn2 is down.Calls work.Start it.");
+
+        node.listed = Stream.concat(
+                        IntStream.range(0, 6)
+                                .mapToObj(i -> FakeAnnulus.entry(Severity.ERROR, "<b>Fault</b> " + i, false)),
+                        Stream.of(FakeAnnulus.entry(Severity.WARNING, "It has just begun.", true)))
+                .toList();
+        send();
+        browser.awaitText("#summary", "6 problems");
+        assertText("#problems b", "<b>Fault</b> 0");
+        browser.check("(box => box.scrollHeight <= box.clientHeight)(document.getElementById('state'))");
     }
 
     @Test
-    void showsTheTypesOfAMapAsText() throws IOException, InterruptedException {
-        node.agreed = node.agreed.with("map/carts", "java.lang.String -> <b>Cart</b>");
+    void aStreamThatEndsIsNoAlarm() throws IOException, InterruptedException {
+        browser.ask("new MutationObserver(() => window.alarmed ||= " + IS_STALE
+                + ").observe(document.body, {attributes: true})");
+        while (server.framesSent.get() < 320) {
+            browser.await("true");
+        }
         node.nodes = 8;
-        frames.add(PageState.of(FakeScene.scene(node)));
+        send();
         awaitNodes(8);
-        assertAnswer("true", text("#keyspaces .map") + " === 'map, available: java.lang.String -> <b>Cart</b>'");
+        browser.check("!window.alarmed");
     }
 
-    /** Somebody else's opinion is there without being asked for: first of all one that differs. */
     @Test
-    void showsWhatAnotherNodeBelievesBesideIt() throws IOException, InterruptedException {
-        assertAnswer("\"n1\"", "document.getElementById('other').value");
-        assertAnswer("\"n1 sees\"", text("#nodes thead th:nth-child(5)"));
-        assertAnswer("\"suspect\"", text("#nodes tbody tr:nth-child(1) td:nth-child(5)"));
+    void aFrozenNodeDimsTheDataUntilItAnswersAgain() throws IOException, InterruptedException {
+        server.frame = Optional.empty();
+        browser.awaitText("#summary", "n0 is not responding");
+        browser.awaitText("#detail", "Everything below is from");
+        browser.check("getComputedStyle(document.querySelector('main')).opacity < 0.5");
+        browser.photograph(PICTURES.resolve("ring-page-stale.png"));
+
+        send();
+        browser.await("!" + IS_STALE);
+    }
+
+    @Test
+    void aChangedPasswordIsNoDeadNode() throws IOException, InterruptedException {
+        server.policy = new AccessPolicy.RoleRequired("karaf", "viewer");
+        browser.open(server.page().toString().replace("//", "//viewer:secret@"));
+        awaitNodes(4);
+
+        server.password = "another";
+
+        browser.awaitText("#summary", "The login was refused");
+        browser.check(IS_STALE + " && document.querySelector('#detail a') !== null");
+    }
+
+    @Test
+    void tooManyViewersAreNoDeadNode() throws IOException, InterruptedException {
+        List<InputStream> viewers = new ArrayList<>();
+        HttpClient client = HttpClient.newHttpClient();
+        try (PageServer full = new PageServer()) {
+            for (int i = 0; i < 16; i++) {
+                HttpRequest live =
+                        HttpRequest.newBuilder(full.page().resolve("live")).build();
+                viewers.add(client.send(live, HttpResponse.BodyHandlers.ofInputStream())
+                        .body());
+            }
+            browser.open(full.page().toString());
+            browser.awaitText("#summary", "Too many viewers");
+        }
+        for (InputStream viewer : viewers) {
+            viewer.close();
+        }
+    }
+
+    @Test
+    void aRedrawKeepsTheSelectionAndLeavesTheLiveRegionAlone() throws IOException, InterruptedException {
+        browser.ask("getSelection().selectAllChildren(document.querySelector('#problems b'))");
+        browser.ask(
+                "new MutationObserver(() => window.rewritten = true).observe(document.querySelector('[role=status]'),"
+                        + " {subtree: true, childList: true, characterData: true})");
+        node.nodes = 8;
+        send();
+        awaitNodes(8);
+        browser.check("String(getSelection()) === 'n2 is down.' && !window.rewritten");
+    }
+
+    @Test
+    void aSecondViewIsShownOnRequestAndCanBeTurnedOff() throws IOException, InterruptedException {
+        assertText("#nodes th:nth-child(3)", "State");
+        choose("n1");
+        assertText("#nodes th:nth-child(3)", "n1 sees");
+        assertText("#nodes tbody td:nth-child(3)", "suspect");
+        choose("");
+        node.nodes = 8;
+        send();
+        awaitNodes(8);
+        assertText("#nodes th:nth-child(3)", "State");
     }
 
     @Test
     void theKeyboardFindsTheKeysOfANode() throws IOException, InterruptedException {
+        browser.ask("document.getElementById('other').focus()");
         browser.press(Browser.TAB);
-        assertAnswer("\"other\"", "document.activeElement.id");
-        // Lists that are too long for their place can be reached too, so it may take some presses more.
-        browser.ask("document.querySelector('#nodes tr[tabindex=\"0\"]').focus()");
-        assertAnswer("\"n0\"", "document.activeElement.dataset.name");
-        assertAnswer("3", "document.querySelectorAll('#ring .node.dim').length");
+        browser.check(
+                "document.activeElement.dataset.name === 'n0' && document.querySelectorAll('#ring .node.dim').length === 3");
         browser.press(Browser.DOWN);
-        assertAnswer("\"n1\"", "document.activeElement.dataset.name");
-        frames.add(PageState.of(FakeScene.scene(node)));
         node.nodes = 8;
-        frames.add(PageState.of(FakeScene.scene(node)));
+        send();
         awaitNodes(8);
-        assertAnswer("\"n1\"", "document.activeElement.dataset.name");
+        browser.check("document.activeElement.dataset.name === 'n1'");
     }
 
     @Test
-    void nothingMovesWhenSomethingGoesWrong() throws IOException, InterruptedException {
-        String places = "[...document.querySelectorAll('section')].map((one) => one.offsetTop).join()";
-        String before = browser.ask(places);
-        node.down.addAll(Set.of(0, 1, 3));
-        frames.add(PageState.of(FakeScene.scene(node)));
-        browser.await("document.querySelectorAll('#ring .node.down').length == 4");
-        assertEquals(before, browser.ask(places));
+    void smallThingsAreRight() throws IOException, InterruptedException {
+        server.frame = Optional.of(PageState.of(FakeScene.scene(node, RingJob.State.DONE, Job.State.DONE, 1)));
+        browser.awaitText("#rate-now", "1 operation per second");
+        browser.check("document.querySelector('#jobs li:last-child').textContent.startsWith('compaction')");
+        browser.check("document.querySelector('#time circle.write') !== null");
+        browser.check("document.querySelector('#events time').textContent.includes('2023')");
+        browser.check(
+                "(list => list.offsetHeight > list.parentNode.offsetHeight - 70)(document.getElementById('events'))");
+        browser.check("[...document.querySelectorAll('td')].every(cell => getComputedStyle(cell).textAlign"
+                + " === getComputedStyle(cell.closest('table').rows[0].cells[cell.cellIndex]).textAlign)");
     }
 
     @Test
-    void manyNodesFitOnALaptopAndOnAPhone() throws IOException, InterruptedException {
+    void longNamesAndManyRowsFitOnALaptopAndOnAPhone() throws IOException, InterruptedException {
         node.nodes = 64;
-        frames.add(PageState.of(FakeScene.scene(node)));
+        node.keyspaces =
+                IntStream.range(0, 200).mapToObj(i -> LONG_NAME + (100 + i)).toList();
+        node.agreed = node.agreed.with(
+                "backup", "0\nff 3 3000 b\nfalse\nff 1 1000 a\n1000\n1\nThe directory /var/backups is full.");
+        send();
         awaitNodes(64);
-        String fits = "document.documentElement.scrollWidth <= innerWidth";
-        assertAnswer("true", fits);
-        browser.photograph(PICTURES.resolve("ring-page-64-nodes.png"));
-        browser.narrow(390, 1_600);
-        assertAnswer("true", fits);
-        browser.photograph(PICTURES.resolve("ring-page-phone.png"));
+        for (int width : List.of(1_280, 390)) {
+            browser.narrow(width, 3_000);
+            browser.photograph(PICTURES.resolve("ring-page-large-" + width + ".png"));
+            browser.check("document.documentElement.scrollWidth <= " + width);
+            browser.check("[...document.querySelectorAll('#keyspaces td, #backups td')]"
+                    + ".every(cell => cell.getBoundingClientRect().right <= " + width + ")");
+        }
+        browser.awaitText("#backups", "The directory /var/backups is full.");
     }
 
     @Test
     void namesAreNeverMarkup() throws IOException, InterruptedException {
-        assertAnswer("0", "document.querySelectorAll('#events b').length");
-        assertAnswer("true", "document.getElementById('events').textContent.includes('<b>bold</b> is up')");
+        node.agreed = node.agreed.with("map/carts", "java.lang.String -> <b>Cart</b>");
+        send();
+        browser.awaitText("#keyspaces .map", "map, available: java.lang.String -> <b>Cart</b>");
+        browser.awaitText("#events", "<b>bold</b> is up");
     }
 
-    private void awaitNodes(int count) throws IOException, InterruptedException {
-        browser.await("document.querySelectorAll('#nodes tbody tr').length == " + count);
+    private void send() {
+        server.frame = Optional.of(PageState.of(FakeScene.scene(node)));
     }
 
-    private static String text(String selector) {
-        return "document.querySelector('" + selector + "').textContent";
+    private static void choose(String other) throws IOException, InterruptedException {
+        browser.ask("Object.assign(document.getElementById('other'), {value: '" + other
+                + "'}).dispatchEvent(new Event('change'))");
     }
 
-    private void assertAnswer(String value, String expression) throws IOException, InterruptedException {
-        assertEquals("{\"value\":" + value + "}", browser.ask(expression));
+    private static void awaitNodes(int count) throws IOException, InterruptedException {
+        browser.await("document.querySelectorAll('#nodes tbody tr').length === " + count);
+    }
+
+    private static void assertText(String selector, String text) throws IOException, InterruptedException {
+        assertEquals(
+                "{\"value\":true}",
+                browser.ask("(found => found === " + Json.of(text) + " || found)(document.querySelector("
+                        + Json.of(selector) + ").textContent)"));
     }
 }

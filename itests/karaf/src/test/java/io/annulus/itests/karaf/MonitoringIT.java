@@ -105,7 +105,7 @@ public class MonitoringIT {
     @Test
     public void theRingPageIsServedWithWhatItShows() throws Exception {
         await("/annulus", 200, "<title>Annulus</title>");
-        await("/annulus/page.js", 200, "EventSource('live')");
+        await("/annulus/live.js", 200, "new URL('live'");
         URL live = new URL(SERVER + "/annulus/live");
         HttpURLConnection connection = (HttpURLConnection) live.openConnection();
         try (BufferedReader events =

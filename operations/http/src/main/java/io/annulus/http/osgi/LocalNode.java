@@ -1,9 +1,11 @@
 package io.annulus.http.osgi;
 
 import io.annulus.api.Annulus;
+import io.annulus.api.admin.Problem;
 import io.annulus.api.region.Regions;
 import io.annulus.api.ring.Topology;
 import io.annulus.monitoring.metrics.Figures;
+import io.annulus.spi.health.NotRunning;
 import io.annulus.spi.runtime.Network;
 import io.annulus.spi.runtime.NodeRuntime;
 import io.annulus.spi.storage.Job;
@@ -35,6 +37,16 @@ public final class LocalNode {
 
     @Reference(policyOption = ReferencePolicyOption.GREEDY)
     volatile Optional<Regions> regions = Optional.empty();
+
+    @Reference
+    volatile List<NotRunning> waitingParts = List.of();
+
+    /** Why the node has not started. Without a runtime there is no problem board, but each failed part still says why. */
+    List<String> startProblems() {
+        return runtime.map(present -> present.problems().current().stream().map(Problem::message))
+                .orElseGet(() -> waitingParts.stream().map(NotRunning::message))
+                .toList();
+    }
 
     /** What the storage is at, and did last. */
     List<Job> work() {

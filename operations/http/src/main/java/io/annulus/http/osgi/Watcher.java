@@ -14,6 +14,7 @@ import io.annulus.spi.ring.RingKeyspaces;
 import io.annulus.spi.text.EscapedLog;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -35,8 +36,17 @@ public final class Watcher {
     private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(Watcher.class));
     private static final long LOOK_MILLIS = 1_000;
     private static final long LONGEST_WAIT_NANOS = TimeUnit.SECONDS.toNanos(30);
-    private static final int ASK_LOOKS = 5;
+    private static final long SURVEY_MILLIS = 5_000;
+
+    /** A survey asks every node, so a large cluster is asked less often. */
+    private static final long SURVEY_MILLIS_PER_NODE = 30;
+
+    /** Answers are dropped after this many periods without newer ones, as when nobody was viewing. */
+    private static final int KEPT_SURVEYS = 3;
+
     private static final int ASK_MILLIS = 2_000;
+
+    private record Jobs(List<RingJob> all, long askedNanos) {}
 
     private final LocalNode node;
     private final NodeWatch watch;
@@ -48,11 +58,11 @@ public final class Watcher {
         return made;
     });
 
-    /** Written by whichever thread brings an answer; each replaces its own part. */
+    /** Written by whichever thread brings the answers. */
     private final AtomicReference<Heard> heard = new AtomicReference<>(Heard.NOTHING);
 
-    private volatile List<RingJob> changes = List.of();
-    private int looksSinceAsked = ASK_LOOKS;
+    private volatile Jobs jobs = new Jobs(List.of(), System.nanoTime());
+    private OptionalLong surveyNanos = OptionalLong.empty();
 
     /** Guarded by this, as are the next three. */
     private String last = "";
@@ -109,26 +119,41 @@ public final class Watcher {
         try {
             node.annulus.ifPresent(annulus -> history.look(annulus, System.currentTimeMillis()));
             if (isViewed()) {
-                node.annulus.ifPresent(this::look);
+                node.annulus.ifPresentOrElse(
+                        this::look,
+                        () -> show(PageState.withoutNode(node.startProblems(), System.currentTimeMillis())));
             }
         } catch (RuntimeException | LinkageError e) {
             LOG.debug("Could not read the state of the node.", e);
         }
     }
 
-    private void look(Annulus annulus) {
-        looksSinceAsked++;
-        if (looksSinceAsked >= ASK_LOOKS) {
-            looksSinceAsked = 0;
-            long epoch = annulus.ring().ring().map(Ring::epoch).orElse(0L);
-            // What fails is asked for again; until then the last answer stands.
-            annulus.opinions(ASK_MILLIS)
-                    .thenAccept(answer -> heard.updateAndGet(last -> last.withOpinions(answer, epoch)));
-            annulus.reports(ASK_MILLIS)
-                    .thenAccept(
-                            answer -> heard.updateAndGet(last -> last.withReports(answer, System.currentTimeMillis())));
-            node.topology.ifPresent(topology -> topology.jobs().thenAccept(answer -> changes = answer));
+    private void surveyIfDue(Annulus annulus) {
+        long periodMillis = Math.max(
+                SURVEY_MILLIS, SURVEY_MILLIS_PER_NODE * annulus.members().size());
+        if (System.currentTimeMillis() - heard.get().reportsMillis() > KEPT_SURVEYS * periodMillis) {
+            heard.set(Heard.NOTHING);
         }
+        long now = System.nanoTime();
+        if (now - jobs.askedNanos() > KEPT_SURVEYS * TimeUnit.MILLISECONDS.toNanos(periodMillis)) {
+            jobs = new Jobs(List.of(), now);
+        }
+        if (surveyNanos.isPresent() && now - surveyNanos.getAsLong() < TimeUnit.MILLISECONDS.toNanos(periodMillis)) {
+            return;
+        }
+        surveyNanos = OptionalLong.of(now);
+        long epoch = annulus.ring().ring().map(Ring::epoch).orElse(0L);
+        // What fails is asked for again.
+        annulus.opinions(ASK_MILLIS)
+                .thenAcceptBoth(
+                        annulus.reports(ASK_MILLIS),
+                        (opinions, reports) -> heard.updateAndGet(last ->
+                                last.withOpinions(opinions, epoch).withReports(reports, System.currentTimeMillis())));
+        node.topology.ifPresent(topology -> topology.jobs().thenAccept(answer -> jobs = new Jobs(answer, now)));
+    }
+
+    private void look(Annulus annulus) {
+        surveyIfDue(annulus);
         show(PageState.of(new Scene(
                 annulus,
                 node.figures(),
@@ -138,7 +163,7 @@ public final class Watcher {
                         .map(ring -> moves.of(ring, RingKeyspaces.of(annulus)))
                         .orElse(List.of()),
                 history.points(),
-                changes,
+                jobs.all(),
                 node.work(),
                 watch.events(),
                 System.currentTimeMillis())));

@@ -32,12 +32,21 @@ public final class Routes {
     private static final int FRAMES_PER_STREAM = 300;
 
     private static final String ROOT = "/annulus";
+    private static final String LIVE = ROOT + "/live";
     private static final String HEALTH = ROOT + "/health";
     private static final String STOPPABLE = HEALTH + "/stoppable";
     private static final Map<String, String> NO_STORE = Map.of("Cache-Control", "no-store");
     private static final Map<String, String> ALLOW = Map.of("Allow", "GET, HEAD, OPTIONS");
     private static final Map<String, String> CHALLENGE =
             Map.of("WWW-Authenticate", "Basic realm=\"Annulus\", charset=\"UTF-8\"");
+
+    /** A browser would answer a Basic challenge with a dialog, behind which the page could not tell a refusal from silence. */
+    private static final Map<String, String> STREAM_CHALLENGE = Map.of("WWW-Authenticate", "Page realm=\"Annulus\"");
+
+    /** Tells the page that this 503 is not that of a proxy in front of a dead node. */
+    private static final Map<String, String> TOO_MANY_VIEWERS =
+            Map.of("Cache-Control", "no-store", "Annulus-Refusal", "viewers");
+
     private static final Map<String, String> RETRY =
             Map.of("Retry-After", Long.toString(FailedLogins.PAUSE.toSeconds()));
     private static final Map<String, String> PAGE_HEADERS = Map.of(
@@ -87,7 +96,11 @@ public final class Routes {
             AccessPolicy policy = policies.get();
             return switch (logins.decide(policy, address, authorization)) {
                 case ALLOWED -> admitted(path, new StreamAccess(policy, policies, authorization, users));
-                case UNAUTHENTICATED -> text(401, CHALLENGE, "A valid user name and password are required.");
+                case UNAUTHENTICATED ->
+                    text(
+                            401,
+                            path.equals(LIVE) ? STREAM_CHALLENGE : CHALLENGE,
+                            "A valid user name and password are required.");
                 case FORBIDDEN -> text(403, NO_STORE, "This user lacks the role set in annulus.http.cfg.");
                 case BLOCKED -> text(429, RETRY, FailedLogins.refusal(address));
                 case MISCONFIGURED -> text(503, NO_STORE, "annulus.http.cfg is invalid. See the node's log.");
@@ -124,7 +137,7 @@ public final class Routes {
             case ROOT -> text(302, Map.of("Location", "annulus/"), "The status page is at " + ROOT + "/.");
             case ROOT + "/metrics" ->
                 whole(200, Metrics.CONTENT_TYPE, NO_STORE, content.metrics().getBytes(UTF_8));
-            case ROOT + "/live" -> exchange -> stream(exchange, access);
+            case LIVE -> exchange -> stream(exchange, access);
             default ->
                 Page.at(path.substring(ROOT.length() + 1))
                         .map(page -> whole(200, page.type(), PAGE_HEADERS, page.bytes()))
@@ -135,7 +148,7 @@ public final class Routes {
     /** A new policy or a revoked login ends the stream, so that the browser reconnects and is checked again. */
     private void stream(Exchange exchange, StreamAccess access) throws IOException {
         if (!viewers.tryAcquire()) {
-            text(503, NO_STORE, "The page already has the maximum of " + MAX_VIEWERS + " viewers.")
+            text(503, TOO_MANY_VIEWERS, "The page already has the maximum of " + MAX_VIEWERS + " viewers.")
                     .send(exchange);
             return;
         }

@@ -1,6 +1,6 @@
 // Lines over time, drawn in the pixels that there are, so that text stays text.
 
-import {at, element} from './draw.js';
+import {at, element, patch} from './draw.js';
 
 const [LEFT, RIGHT, TOP, BOTTOM] = [52, 8, 8, 20];
 const MINUTE = 60000;
@@ -46,12 +46,14 @@ export function drawChart(id, history, lines, {isTenfold, tell}) {
   const scale = (value) => (isTenfold ? Math.log10(value) : value);
   const [low, high] = [scale(ticks[0]), scale(ticks[ticks.length - 1])];
   const y = (value) => height - BOTTOM - ((scale(value) - low) / (high - low)) * (height - TOP - BOTTOM);
-  const x = (millis) => width - RIGHT - ((history.to - millis) / history.spanMillis) * (width - LEFT - RIGHT);
+  // The time axis grows with the history, in steps that give three whole-minute ticks.
+  const known = history.to - (history.points[0]?.[0] ?? history.to);
+  const minutes = Math.min(history.spanMillis / MINUTE, 3 * Math.max(1, Math.ceil(known / (3 * MINUTE))));
+  const x = (millis) => width - RIGHT - ((history.to - millis) / (minutes * MINUTE)) * (width - LEFT - RIGHT);
   const grid = ticks.flatMap((tick) => [
     element('svg:line', {x1: LEFT, x2: width - RIGHT, y1: y(tick), y2: y(tick), class: 'grid'}),
     element('svg:text', {x: LEFT - 7, y: y(tick) + 4, 'text-anchor': 'end'}, tell(tick)),
   ]);
-  const minutes = Math.round(history.spanMillis / MINUTE);
   const clock = Array.from({length: 4}, (_, i) => Math.round((minutes * i) / 3)).map((ago) =>
     element(
       'svg:text',
@@ -59,12 +61,15 @@ export function drawChart(id, history, lines, {isTenfold, tell}) {
       ago === 0 ? 'now' : `−${ago} min`,
     ),
   );
-  const drawn = lines.map((line) =>
-    element('svg:path', {
-      d: path(history.points.map((one) => [x(one[0]), one[line.of] < 0 || (isTenfold && one[line.of] === 0) ? null : y(one[line.of])])),
-      class: 'line ' + line.style,
-    }),
-  );
+  const drawn = lines.flatMap((line) => {
+    const points = history.points.map((one) => [x(one[0]), one[line.of] < 0 || (isTenfold && one[line.of] === 0) ? null : y(one[line.of])]);
+    const isDrawn = (index) => (points[index]?.[1] ?? null) !== null;
+    const lone = points.filter((_, index) => isDrawn(index) && !isDrawn(index - 1) && !isDrawn(index + 1));
+    return [
+      element('svg:path', {d: path(points), class: 'line ' + line.style}),
+      ...lone.map(([cx, cy]) => element('svg:circle', {cx, cy, r: 1.3, class: 'dot ' + line.style})),
+    ];
+  });
   svg.setAttribute('viewBox', `0 0 ${width} ${height}`);
-  svg.replaceChildren(...grid, ...clock, ...drawn);
+  patch(svg, ...grid, ...clock, ...drawn);
 }

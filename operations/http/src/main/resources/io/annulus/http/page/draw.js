@@ -13,6 +13,59 @@ export function element(tag, attributes, ...children) {
   return made;
 }
 
+// Gives an element new children, and touches only what differs. So selected text and the focus stay, and a screen reader hears only news.
+// A child with data-name keeps its element when others come or go before it.
+export function patch(target, ...children) {
+  const nameOf = (node) => node?.dataset?.name;
+  const wanted = children.map((child) => (typeof child === 'string' ? new Text(child) : child));
+  const names = new Set(wanted.map(nameOf));
+  let old = target.firstChild;
+  for (const fresh of wanted) {
+    while (nameOf(old) !== undefined && !names.has(nameOf(old))) {
+      const gone = old;
+      old = old.nextSibling;
+      gone.remove();
+    }
+    if (old?.nodeName === fresh.nodeName && nameOf(old) === nameOf(fresh)) {
+      update(old, fresh);
+      old = old.nextSibling;
+    } else {
+      target.insertBefore(fresh, old);
+    }
+  }
+  while (target.childNodes.length > wanted.length) {
+    target.lastChild.remove();
+  }
+}
+
+function update(old, fresh) {
+  if (old.isEqualNode(fresh)) {
+    return;
+  }
+  if (old instanceof Text) {
+    let same = 0;
+    while (same < old.length && old.data[same] === fresh.data[same]) {
+      same++;
+    }
+    old.replaceData(same, old.length - same, fresh.data.slice(same));
+    return;
+  }
+  old.getAttributeNames().filter((name) => !fresh.hasAttribute(name)).forEach((name) => old.removeAttribute(name));
+  for (const {name, value} of fresh.attributes) {
+    if (old.getAttribute(name) !== value) {
+      old.setAttribute(name, value);
+    }
+  }
+  patch(old, ...fresh.childNodes);
+}
+
+export const swatch = (fill) =>
+  element('svg:svg', {class: 'swatch', viewBox: '0 0 1 1', 'aria-hidden': 'true'}, element('svg:rect', {width: 1, height: 1, fill}));
+
+const DATE_AND_TIME = new Intl.DateTimeFormat(undefined, {dateStyle: 'medium', timeStyle: 'medium'});
+
+export const dateAndTime = (millis) => DATE_AND_TIME.format(millis);
+
 export function size(bytes) {
   const units = ['bytes', 'KiB', 'MiB', 'GiB', 'TiB'];
   let unit = 0;

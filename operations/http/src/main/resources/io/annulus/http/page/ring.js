@@ -1,6 +1,6 @@
 // The circle: nodes by rack, as wide as their share of the keys; within it the keys in order of token, and what is copied.
 
-import {at, colours, element} from './draw.js';
+import {at, colours, element, patch, swatch} from './draw.js';
 
 const [OUTER, INNER] = [152, 126];
 const [KEYS_OUTER, KEYS_INNER] = [119, 111];
@@ -10,7 +10,8 @@ const RACK_GAP = 0.008;
 const MOST_LEVEL_LABELS = 16;
 const MOST_CHORDS = 24;
 const ROUND = 84;
-const LONGEST_NAME = 14;
+const LONGEST_NAME = 12;
+const [LEVEL_LETTER, TURNED_LETTER] = [8.5, 5.5];
 
 const point = (turn, radius) => [radius * Math.sin(2 * Math.PI * turn), -radius * Math.cos(2 * Math.PI * turn)];
 const text = (numbers) => numbers.map((number) => number.toFixed(2)).join(' ');
@@ -44,11 +45,13 @@ function places(nodes) {
   return found;
 }
 
+// The names of one cluster tend to differ at their end.
+const shortened = (name) => (name.length > LONGEST_NAME ? '…' + name.slice(1 - LONGEST_NAME) : name);
+
 function label(place, isLevel, isOther) {
   const {node} = place;
   const middle = (place.from + place.to) / 2;
-  const short = node.name.length > LONGEST_NAME ? node.name.slice(0, LONGEST_NAME - 1) + '…' : node.name;
-  const words = {up: '', suspect: '? ', down: '✕ '}[node.status] + short;
+  const words = {up: '', suspect: '? ', down: '✕ '}[node.status] + shortened(node.name);
   const attributes = {class: `label ${node.status}${isOther ? ' dim' : ''}${isLevel ? '' : ' small'}`};
   if (isLevel) {
     const [x, y] = point(middle, OUTER + 10);
@@ -162,7 +165,12 @@ export function drawRing(state, marked) {
   );
   const moves = gathered(state.moves, where).map((move) => chord(move, where, marked !== '' && marked !== move.from && marked !== move.to));
   const isLevel = state.nodes.length <= MOST_LEVEL_LABELS;
-  at('ring').replaceChildren(
+  const longest = Math.max(...state.nodes.map((node) => shortened(node.name).length + 2));
+  const half = OUTER + 12 + longest * (isLevel ? LEVEL_LETTER : TURNED_LETTER);
+  const [across, down] = [Math.max(half, 225), isLevel ? 190 : half];
+  at('ring').setAttribute('viewBox', `${-across} ${-down} ${2 * across} ${2 * down}`);
+  patch(
+    at('ring'),
     element('svg:title', {id: 'ring-title'}, 'Key ownership; the Nodes table shows the same data'),
     arrow(),
     ...keys,
@@ -171,15 +179,8 @@ export function drawRing(state, marked) {
     ...[...where.values()].map((place) => label(place, isLevel, isOther(place.node.name))),
     ...middle(state),
   );
-  at('racks').replaceChildren(
-    ...[...colour].map(([rack, fill]) => {
-      const swatch = element('svg:svg', {class: 'swatch', viewBox: '0 0 1 1', 'aria-hidden': 'true'});
-      swatch.append(element('svg:rect', {width: 1, height: 1, fill}));
-      return element('li', {}, swatch, rack || 'no rack');
-    }),
-  );
+  patch(at('racks'), ...[...colour].map(([rack, fill]) => element('li', {}, swatch(fill), rack || 'no rack')));
   const owners = [...new Set(state.moves.map((move) => move.to))];
-  at('moves').textContent = owners.length
-    ? (owners.length > 1 ? `${owners.length} nodes are streaming the data they will own.` : `${owners[0]} is streaming the data it will own.`)
-    : 'Outer ring: each node’s share of the keys. Inner ring: vnodes in token order.';
+  const streaming = owners.length > 1 ? `${owners.length} nodes must stream the data they will own.` : `${owners[0]} must stream the data it will own.`;
+  patch(at('moves'), owners.length ? streaming : 'Outer ring: each node’s share of the keys. Inner ring: vnodes in token order.');
 }

@@ -97,7 +97,10 @@ class WebServerTest {
         content.frames.add("private");
         assertFalse(rest(viewer).contains("private"));
         for (String path : List.of("/annulus/", "/annulus/page.js", "/annulus/live", "/annulus/metrics")) {
-            assertResponse(401, "Basic realm", ask("GET " + path, login("viewer:wrong")));
+            assertResponse(
+                    401,
+                    path.endsWith("live") ? "Page realm" : "Basic realm",
+                    ask("GET " + path, login("viewer:wrong")));
             assertResponse(403, "role", ask("GET " + path, login("admin:secret")));
             assertResponse(200, "OK", ask("HEAD " + path, login("viewer:secret")));
         }
