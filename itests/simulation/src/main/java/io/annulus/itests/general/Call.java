@@ -4,9 +4,11 @@ import io.annulus.api.AnnulusException;
 import io.annulus.api.Context;
 import io.annulus.api.Guarantee;
 import io.annulus.api.Keyspace;
+import io.annulus.api.LimitExceededException;
 import io.annulus.api.ReadOptions;
 import io.annulus.api.Receipt;
 import io.annulus.api.WriteOptions;
+import io.annulus.api.WrongTypeException;
 import io.annulus.testkit.wiring.SimulatedAnnulus;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -92,6 +94,9 @@ record Call(
                     if (thrown == null) {
                         success.accept(result);
                     } else if (causeOf(thrown) instanceof AnnulusException known) {
+                        if (!(known instanceof LimitExceededException || known instanceof WrongTypeException)) {
+                            stage.onFailedCall.accept(this);
+                        }
                         failure.accept(known);
                     } else {
                         throw new CompletionException(causeOf(thrown));

@@ -11,6 +11,7 @@ public final class Checks {
 
     private final Map<Excuse, Long> excused = new EnumMap<>(Excuse.class);
     private long total;
+    private long outageSeconds;
 
     /** Counts one check, and returns whether it must be made. */
     boolean isOwed(Optional<Excuse> excuse) {
@@ -23,7 +24,13 @@ public final class Checks {
         excused.merge(excuse, 1L, Long::sum);
     }
 
+    /** Counts a second in which default calls through a node had been failing for so long that the others owed an alarm. */
+    void countOutage() {
+        outageSeconds++;
+    }
+
     void add(Checks other) {
+        outageSeconds += other.outageSeconds;
         total += other.total;
         other.excused.forEach((excuse, count) -> excused.merge(excuse, count, Long::sum));
     }
@@ -44,7 +51,8 @@ public final class Checks {
                 + share(excused.values().stream().mapToLong(Long::longValue).sum()) + " of " + total + " checks"
                 + excused.entrySet().stream()
                         .map(cause -> ", " + cause.getKey().text() + " " + share(cause.getValue()))
-                        .collect(Collectors.joining());
+                        .collect(Collectors.joining())
+                + (outageSeconds == 0 ? "" : ". Alarms were owed for " + outageSeconds + " s");
     }
 
     private String share(long count) {

@@ -26,9 +26,11 @@ final class Clients {
 
     private final List<Workload> workloads = new ArrayList<>();
     private final List<Workload> weighted = new ArrayList<>();
+    private final ProblemLists problemLists;
     private final int mostPauseMillis;
     private long busyUntilNanos;
     private long chain;
+    private boolean isResting = true;
     private boolean hasEnded;
 
     Clients(Stage stage, Linking linking) {
@@ -40,6 +42,11 @@ final class Clients {
         mostPauseMillis = stage.anyOf(List.of(40, 80, 120));
         plain = new PlainClients(stage, writes, waits);
         add(plain, 4);
+        problemLists = new ProblemLists(stage, (call, hasFailed) -> {
+            if (!isResting) {
+                plain.probe(call, hasFailed);
+            }
+        });
         expiring = new ExpiringClients(stage, writes);
         addFor(Ingredient.EXPIRY, () -> expiring);
         addFor(Ingredient.LINEARIZABLE, () -> registers);
@@ -76,6 +83,7 @@ final class Clients {
 
     /** Starts the clients, or brings them back to full speed. */
     void wake() {
+        isResting = false;
         busyUntilNanos = stage.world.nanos() + BUSY_NANOS;
         stepLater(++chain);
         if (stage.plan.has(Ingredient.PURGE)) {
@@ -85,12 +93,14 @@ final class Clients {
 
     /** No operation begins until the next {@link #wake}. */
     void rest() {
+        isResting = true;
         chain++;
     }
 
     void end() {
         hasEnded = true;
         writes.end();
+        problemLists.endProbes();
     }
 
     List<String> missing() {

@@ -1,6 +1,7 @@
 package io.annulus.itests.general;
 
 import io.annulus.api.Annulus;
+import io.annulus.api.admin.ClusterProblem;
 import io.annulus.api.admin.Problem;
 import io.annulus.api.region.LinkStatus;
 import io.annulus.api.ring.Ring;
@@ -122,7 +123,8 @@ final class Health {
                 .flatMap(region -> region.nodes.stream())
                 .filter(node -> !node.node().isDead())
                 .flatMap(node -> node.annulus()
-                        .map(annulus -> annulus.diagnose().stream()
+                        .map(annulus -> annulus.clusterProblems().stream()
+                                .filter(problem -> !problem.kind().equals(ClusterProblem.MAINTENANCE))
                                 .map(problem -> problem.kind() + " at " + node.node() + ": " + problem.message()))
                         .orElseGet(() -> Stream.of("start of " + node.node() + ": " + node.startFailure())))
                 .toList();

@@ -6,11 +6,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /** Clients that read, add, replace, overwrite and delete at all levels, in all three modes. */
 final class PlainClients implements Workload {
 
     private static final int MOST_FRESH_KEYS = 40;
+    private static final int MOST_PROBE_KEYS = 60;
     private static final int BATCH_KEYS = 12;
     private static final int BURST_KEYS = 12;
     private static final int PIPELINE_ODDS = 24;
@@ -22,6 +24,7 @@ final class PlainClients implements Workload {
     private final List<Space> spaces;
     private final Set<Key> batched = new HashSet<>();
     private int freshKeys;
+    private int probeKeys;
 
     PlainClients(Stage stage, Writes writes, RegionWaits waits) {
         this.stage = stage;
@@ -106,8 +109,15 @@ final class PlainClients implements Workload {
                 .flatMap(node -> spaces.stream()
                         .filter(space -> space != Space.DECIDED)
                         .flatMap(space -> Call.at(stage, region, node, space).stream()))
-                .map(call -> writes.putByDefault(call, new Key(call.space(), "fresh" + freshKeys++)))
+                .map(call -> writes.putByDefault(call, new Key(call.space(), "fresh" + freshKeys++), hasFailed -> {}))
                 .toList();
+    }
+
+    /** A default put for a {@link DefaultCallProbe}. Their number is limited, because the end of the run reads every key. */
+    void probe(Call call, Consumer<Boolean> hasFailed) {
+        if (spaces.contains(call.space()) && call.space() != Space.DECIDED && probeKeys < MOST_PROBE_KEYS) {
+            writes.putByDefault(call, new Key(call.space(), "probe" + probeKeys++), hasFailed);
+        }
     }
 
     /** Puts that do not wait for each other share messages, and keep the owners busy enough to hold back their journal entries. */

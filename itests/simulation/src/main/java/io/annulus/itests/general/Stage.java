@@ -57,6 +57,9 @@ final class Stage {
     /** The number of storms and sick disks that have not ended. */
     int runningFaults;
 
+    /** Is told of each call that the store has failed. */
+    Consumer<Call> onFailedCall = call -> {};
+
     final List<Weather.Interruption> interruptions = new ArrayList<>();
 
     private final Set<String> violations = new LinkedHashSet<>();

@@ -100,15 +100,13 @@ final class Writes {
     }
 
     /** A put without options, and so without a write id, which would rule out stand-ins. */
-    Write putByDefault(Call call, Key key) {
+    Write putByDefault(Call call, Key key, Consumer<Boolean> hasFailed) {
         Write write = begin(call, key, newValue(), Set.of(), WriteOptions.defaults());
         stage.note(call + " writes " + write + " by default");
-        attempt(
-                call,
-                write,
-                WriteOptions.defaults(),
-                (same, result) -> {},
-                failure -> write.isRefused = failure.effect() == AnnulusException.Effect.NOT_APPLIED);
+        attempt(call, write, WriteOptions.defaults(), (same, result) -> hasFailed.accept(false), failure -> {
+            write.isRefused = failure.effect() == AnnulusException.Effect.NOT_APPLIED;
+            hasFailed.accept(true);
+        });
         return write;
     }
 

@@ -1,5 +1,6 @@
 package io.annulus.itests.soak.agent;
 
+import io.annulus.api.admin.ClusterProblem;
 import io.annulus.api.backup.Backup;
 import io.annulus.api.cluster.Member;
 import io.annulus.api.cluster.MemberStatus;
@@ -22,6 +23,8 @@ final class OperatorCommands {
     /** The default for the heap of the soak's nodes. A cache beyond it counts as growth. */
     private static final long BLOCK_CACHE_LIMIT = 8 << 20;
 
+    private static final int DRAIN_MILLIS = 10_000;
+
     private final Host host;
 
     OperatorCommands(Host host) {
@@ -35,6 +38,18 @@ final class OperatorCommands {
                 host.annulus().diagnose().stream()
                         .map(problem -> problem.kind() + ": " + problem.message())
                         .toList();
+            case "alarms" ->
+                host.annulus().clusterProblems().stream()
+                        .filter(ClusterProblem::isAlarm)
+                        .map(problem -> "alarm " + problem.kind() + ": " + problem.message())
+                        .toList();
+            case "drain" ->
+                List.of(host.annulus()
+                        .drain(DRAIN_MILLIS)
+                        .toCompletableFuture()
+                        .join()
+                        .phase());
+            case "undo-drain" -> undoDrain();
             case "up" ->
                 host.annulus().members().stream()
                         .filter(view -> view.status() == MemberStatus.UP)
@@ -61,6 +76,11 @@ final class OperatorCommands {
 
     private static List<?> progress(RepairRound round) {
         return List.of(round.over(), round.done() + " of " + round.total() + " comparisons", round.problem());
+    }
+
+    private List<?> undoDrain() {
+        host.annulus().undoDrain();
+        return List.of();
     }
 
     private RingMember self() {

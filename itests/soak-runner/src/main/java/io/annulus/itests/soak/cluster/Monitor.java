@@ -1,6 +1,7 @@
 package io.annulus.itests.soak.cluster;
 
 import io.annulus.itests.soak.check.Explanations;
+import io.annulus.itests.soak.check.Outages;
 import io.annulus.itests.soak.report.RunRecord;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -18,13 +19,14 @@ public final class Monitor implements AutoCloseable {
     private static final int SAMPLES = 120;
     private static final int INTERVALS = 400;
     private static final Pattern TIMING = Pattern.compile(
-            "(OutcomeUnknown|Unavailable|Overloaded)Exception|(loop|slow-disk|hung-disk|reads|voters|catching-up|ready|live):");
+            "(OutcomeUnknown|Unavailable|Overloaded)Exception|(alarm )?(loop|slow-disk|hung-disk|reads|voters|catching-up|ready|live|down|calls):");
 
     private final Cluster cluster;
     private final RunRecord run;
     private final Stalls stalls;
     private final Explanations errors = new Explanations();
     private final Explanations problems = new Explanations();
+    private final Outages outages = new Outages();
     private final ScheduledExecutorService threads = Executors.newScheduledThreadPool(4);
 
     private interface Task {
@@ -65,6 +67,7 @@ public final class Monitor implements AutoCloseable {
     public void called(Node node, String keyspace, Reply reply, long startMillis) {
         if (!stalls.happenedSince(startMillis)) {
             node.readiness().called(keyspace, reply.ending());
+            outages.called(node.name(), !reply.ending().succeeded(), run.millis());
         }
         if (!reply.ending().succeeded()) {
             judge(errors, "unexplained error", node, reply.fields().get(0) + " [" + keyspace + "]", startMillis);
@@ -73,7 +76,14 @@ public final class Monitor implements AutoCloseable {
 
     private void checkHealth(Node node) {
         long start = run.millis();
+        List<String> failing = outages.failingNodes(start);
         List<String> complaints = node.complaints();
+        if (!failing.isEmpty()) {
+            run.count("checks of alarms");
+            if (complaints.stream().noneMatch(text -> text.startsWith("alarm "))) {
+                run.find("missing alarm", node.name(), "most calls through " + failing + " have failed for 15 s");
+            }
+        }
         complaints.forEach(text -> judge(problems, "problem without a cause", node, text, start));
         node.readiness()
                 .checked(complaints.stream().noneMatch(text -> text.startsWith("ready:")), run.millis())

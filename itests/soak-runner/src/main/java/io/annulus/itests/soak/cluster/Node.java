@@ -158,10 +158,11 @@ public final class Node {
         });
     }
 
-    /** Its problems as {@code KIND: TEXT}, and the objections of its checks as {@code live: TEXT} and {@code ready: TEXT}. */
+    /** Its problems as {@code KIND: TEXT}, its alarms as {@code alarm KIND: TEXT}, and the objections of its checks as {@code live: TEXT} and {@code ready: TEXT}. */
     List<String> complaints() {
         return Stream.of(
                         call("problems", List.of()).fields(),
+                        call("alarms", List.of()).fields(),
                         objections(NodeWatch.Question.LIVE),
                         objections(NodeWatch.Question.READY))
                 .flatMap(List::stream)

@@ -24,6 +24,7 @@ final class Fill implements Event {
         OwnDisk disk = scene.cluster().disk().orElseThrow();
         long size = disk.root().toFile().getTotalSpace();
         scene.expectProblems(node::is, "storage: .*disk|catching-up:");
+        scene.expectAlarms("storage|catching-up", node);
         node.await("a full disk", () -> {
             // The node frees what it can, such as spare segments.
             disk.resize(disk.root().toFile().getTotalSpace() - disk.freeBytes() + FREE_BYTES);

@@ -16,6 +16,7 @@ final class Kill implements Event {
         Explanations.Explanation silence = scene.expectProblems(node::is, "(ready: |live: )?Disconnected");
         Explanations.Explanation forwarded =
                 scene.expectErrors(name -> !node.is(name), "OutcomeUnknownException: .*\\b" + node.name() + "\\b");
+        scene.expectOutage(node);
         node.kill();
         scene.endSoon(own, silence);
         forwarded.endAt(scene.run().millis() + DETECTION_MILLIS);

@@ -8,6 +8,7 @@ final class Restart implements Event {
     @Override
     public String run(Scene scene) throws IOException, InterruptedException {
         Node node = scene.memberToStop();
+        scene.expectOutage(node);
         scene.stop(node);
         scene.bringBack(node);
         return node.name();

@@ -63,6 +63,16 @@ record Scene(
         return monitor.problems().add(event, nodes, regex, run.millis());
     }
 
+    /** For as long as {@link #expectProblems}, all nodes may raise alarms of these kinds about one node. */
+    void expectAlarms(String kinds, Node node) {
+        expectProblems(any -> true, "alarm (" + kinds + "): " + node.name() + "\\b");
+    }
+
+    /** The same for a member that goes down and comes back. */
+    void expectOutage(Node node) {
+        expectAlarms("down|component|catching-up", node);
+    }
+
     /** Stops a node cleanly, under load. Only its own calls may fail. */
     void stop(Node node) throws IOException, InterruptedException {
         String closed = "Disconnected|StoreClosedException|IllegalStateException: No service";

@@ -30,7 +30,8 @@ public record Schedule(Cluster cluster, Load load, Monitor monitor, RunRecord ru
             new Repair(),
             new Narrowing(),
             new Client(),
-            new Burst());
+            new Burst(),
+            new Drain());
 
     /** The kinds of event that a run did not reach. */
     public static List<String> missedBy(RunRecord run) {

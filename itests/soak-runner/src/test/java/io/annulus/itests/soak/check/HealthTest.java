@@ -34,6 +34,18 @@ class HealthTest {
     }
 
     @Test
+    void anOutageNeedsFailuresThroughoutFifteenSeconds() {
+        Outages outages = new Outages();
+        for (long millis = 100; millis < 15_000; millis += 500) {
+            outages.called("lasting", millis % 1_500 != 100, millis);
+            outages.called("brief", millis > 5_000, millis);
+        }
+
+        assertEquals(List.of("lasting"), outages.failingNodes(15_000));
+        assertEquals(List.of(), outages.failingNodes(20_000));
+    }
+
+    @Test
     void findingsAreBoundedAndAllCounted() {
         List<Findings.Row> announced = new ArrayList<>();
         Findings findings = new Findings(announced::add);
