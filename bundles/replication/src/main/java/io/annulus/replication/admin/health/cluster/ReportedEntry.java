@@ -14,7 +14,10 @@ import java.util.stream.Stream;
 final class ReportedEntry {
 
     private static final Pattern END_OF_SENTENCE = Pattern.compile("(?<=\\.) (?=[A-Z]|kv:)");
-    private static final Pattern END_OF_CLAUSE = Pattern.compile("[:;] ");
+
+    /** A word or two, such as "Storage:", name no cause. */
+    private static final Pattern END_OF_CLAUSE = Pattern.compile("(?<=.{20})[:;] ");
+
     private static final int LONGEST_CAUSE = 120;
 
     private ReportedEntry() {}
