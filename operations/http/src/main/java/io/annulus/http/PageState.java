@@ -6,6 +6,7 @@ import io.annulus.api.OperationFigures;
 import io.annulus.api.admin.ClusterProblem;
 import io.annulus.api.admin.Problem;
 import io.annulus.api.backup.BackupStatus;
+import io.annulus.api.cluster.NodeId;
 import io.annulus.api.region.LinkStatus;
 import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.RingJob;
@@ -94,6 +95,7 @@ public final class PageState {
         return new JsonObject()
                 .with("kind", problem.kind())
                 .with("severity", Words.of(problem.severity()))
+                .withEach("nodes", problem.nodes(), NodeId::name)
                 .with("cause", problem.cause())
                 .with("effect", problem.effect())
                 .with("advice", problem.advice());

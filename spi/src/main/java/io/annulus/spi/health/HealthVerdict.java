@@ -23,6 +23,9 @@ import java.util.function.Predicate;
  */
 public final class HealthVerdict {
 
+    /** The start of the objection to a keyspace without quorums. */
+    public static final String TOO_FEW_REPLICAS = "too few replicas are up";
+
     private HealthVerdict() {}
 
     /** Why a restart would help. */
@@ -93,7 +96,7 @@ public final class HealthVerdict {
             if (missing > mostMissing) {
                 found.add(String.format(
                         Locale.ROOT,
-                        "too few replicas are up for %.0f %% of the keys of keyspace %s",
+                        TOO_FEW_REPLICAS + " for %.0f %% of the keys of keyspace %s",
                         100 * missing,
                         keyspace.name()));
             } else if (!hung.isEmpty()

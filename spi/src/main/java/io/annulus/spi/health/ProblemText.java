@@ -14,7 +14,22 @@ public final class ProblemText {
 
     private static final Pattern END_OF_HEADLINE = Pattern.compile("[:;.](?:\\s|$)");
 
+    private static final Pattern END_OF_SENTENCE = Pattern.compile("(?<=\\.) (?=[A-Z]|kv:)");
+
+    /** A word or two, such as "Storage:", name no cause. */
+    private static final Pattern END_OF_CLAUSE = Pattern.compile("(?<=.{20})[:;] ");
+
+    private static final int LONGEST_CAUSE = 120;
+
     private ProblemText() {}
+
+    /** The first sentence, or its first clause if it is long or the only one; and then the rest, if there is any. */
+    public static List<String> causeAndRest(String message) {
+        String[] sentences = END_OF_SENTENCE.split(message, 2);
+        String[] clauses = END_OF_CLAUSE.split(message, 2);
+        boolean isTooMuch = sentences.length == 1 || sentences[0].length() > LONGEST_CAUSE;
+        return List.of(isTooMuch && clauses[0].length() < sentences[0].length() ? clauses : sentences);
+    }
 
     /** The message up to its first colon, semicolon or full stop, without numbers. Causes and advice come after it. */
     public static String headline(String message) {

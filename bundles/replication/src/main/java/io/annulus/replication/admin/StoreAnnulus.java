@@ -118,8 +118,8 @@ public final class StoreAnnulus implements Annulus, Monitored, MapHost.Source {
         this.operations = operations;
         this.members = new KnownMembers(node, node.now());
         this.health = new NodeHealth(this, node, storage, clients, handoff);
-        this.clusterHealth = new ClusterHealth(this, node, health);
         this.serving = new ServingMembers(node);
+        this.clusterHealth = new ClusterHealth(this, node, health, serving);
         this.commands = new KeyspaceCommands(node);
         this.views = new ClusterViews(node, this::status);
         this.reports = new ClusterReports(node, () -> OwnReport.of(node, storage, retention, kept, this));

@@ -132,7 +132,7 @@ public record RingStateResolver(NodeSettings settings, long storeId, Set<Long> r
         return "This node runs on data directory " + Long.toHexString(storeId) + ", but " + ring
                 + " records data directory " + Long.toHexString(own.storeId())
                 + " for it, so writes that it acknowledged earlier are missing here. Restore the previous"
-                + " directory, or readmit the node with 'kv:replace " + own.node() + " " + own.node()
+                + " directory, or readmit the node with 'kv:replace --commit " + own.node() + " " + own.node()
                 + "'. Until then it accepts writes but does not count toward read quorums. It is readmitted"
                 + " automatically after readmit.seconds, unless it is leaving or other nodes have also lost their data. If this"
                 + " is a copy of the previous directory and no newer state of it exists, stop the node, create"

@@ -118,6 +118,11 @@ public record Target(Layout layout, List<RingChange> changes) {
 
         /** The same machine may come back under the same name and address, on another directory. */
         private Optional<String> replace(RingChange.Replace replace) {
+            if (replace.dead().equals(replacements.get(replace.by().node()))
+                    && members.get(replace.dead()).storeId() == replace.by().storeId()) {
+                return Optional.of("The replacement of " + replace.dead()
+                        + " is already planned or running. kv:commit starts a plan, and kv:jobs shows a job.");
+            }
             RingMember dead = members.remove(replace.dead());
             Optional<String> objection = objectionTo(replace.by())
                     .or(() -> dead.storeId() == replace.by().storeId()

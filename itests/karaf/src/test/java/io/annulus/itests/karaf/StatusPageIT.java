@@ -2,6 +2,7 @@ package io.annulus.itests.karaf;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.annulus.http.Browser;
 import io.annulus.rig.process.Await;
@@ -125,10 +126,12 @@ class StatusPageIT {
 
     @Test
     void fullDisksOfTheOthersAreOneProblemEverywhere() throws Exception {
-        restartOthersWith("900GiB");
+        assumeTrue(PICTURES.toFile().getUsableSpace() < 1L << 40, "no reserve is larger than this disk's free space");
+        restartOthersWith("1TiB");
 
         assertOnlyProblem("node1 and node2", "Default writes fail for 100 % of the keys in every keyspace.");
         browser.awaitText("#keyspaces tbody td:nth-child(2)", "0 %");
+        browser.awaitText("#nodes tbody tr:nth-child(2)", "has a problem");
         photograph("full-disks");
         awaitRing(503, "The disk is full");
         assertTrue(karaf.attempt("kv:put a b").text().contains("disk"));

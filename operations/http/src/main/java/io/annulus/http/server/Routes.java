@@ -43,10 +43,12 @@ public final class Routes {
     /** A browser would answer a Basic challenge with a dialog, behind which the page could not tell a refusal from silence. */
     private static final Map<String, String> STREAM_CHALLENGE = Map.of("WWW-Authenticate", "Page realm=\"Annulus\"");
 
-    /** Tells the page that this 503 is not that of a proxy in front of a dead node. */
+    /** These tell the page that a 503 is not that of a proxy in front of a dead node. */
     private static final Map<String, String> TOO_MANY_VIEWERS =
             Map.of("Cache-Control", "no-store", "Annulus-Refusal", "viewers");
 
+    private static final Map<String, String> REFUSED =
+            Map.of("Cache-Control", "no-store", "Annulus-Refusal", "request");
     private static final Map<String, String> RETRY =
             Map.of("Retry-After", Long.toString(FailedLogins.PAUSE.toSeconds()));
     private static final Map<String, String> PAGE_HEADERS = Map.of(
@@ -90,7 +92,7 @@ public final class Routes {
             return health(path);
         }
         if (!guardedRequests.tryAcquire()) {
-            return text(503, NO_STORE, MAX_GUARDED_REQUESTS + " requests are already running. Retry later.");
+            return text(503, REFUSED, MAX_GUARDED_REQUESTS + " requests are already running. Retry later.");
         }
         try {
             AccessPolicy policy = policies.get();
@@ -103,7 +105,7 @@ public final class Routes {
                             "A valid user name and password are required.");
                 case FORBIDDEN -> text(403, NO_STORE, "This user lacks the role set in annulus.http.cfg.");
                 case BLOCKED -> text(429, RETRY, FailedLogins.refusal(address));
-                case MISCONFIGURED -> text(503, NO_STORE, "annulus.http.cfg is invalid. See the node's log.");
+                case MISCONFIGURED -> text(503, REFUSED, "annulus.http.cfg is invalid. See the node's log.");
             };
         } finally {
             guardedRequests.release();

@@ -33,11 +33,12 @@ export function drawProblems(state) {
 }
 
 export function drawFault({why, text}) {
-  const summary = {silent: `${self} is not responding`, login: 'The login was refused', viewers: 'Too many viewers'}[why];
+  const summary = {silent: `${self} is not responding`, login: 'The login was refused or is missing', viewers: 'Too many viewers', request: 'The request was refused'}[why];
   const next = {
     silent: 'Open the page of another node to see the cluster. This page keeps trying.',
-    login: element('a', {href: ''}, 'Log in again'),
+    login: element('a', {href: ''}, 'Reload the page to log in'),
     viewers: 'Close another page. This page keeps trying.',
+    request: 'This page keeps trying.',
   }[why];
   const age = shownAt ? element('b', {}, `Everything below is from ${dateAndTime(shownAt)}, and may no longer be true.`) : '';
   headline('stale', summary, text + ' ', next, age);

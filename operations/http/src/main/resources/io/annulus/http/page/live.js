@@ -3,6 +3,7 @@
 const SILENT_MILLIS = 5000;
 const GIVE_UP_MILLIS = 15000;
 const RETRY_MILLIS = 2000;
+const SILENCE = {why: 'silent', text: 'It may be frozen or overloaded, or the network to it is cut.'};
 
 // A URL that has a login in it cannot be fetched.
 const ADDRESS = new URL('live', location.origin + location.pathname);
@@ -13,7 +14,7 @@ async function refusalOf(response) {
   if ([401, 403, 429].includes(response.status)) {
     return {why: 'login', text};
   }
-  return {why: response.headers.get('Annulus-Refusal') === 'viewers' ? 'viewers' : 'silent', text};
+  return {why: response.headers.get('Annulus-Refusal') ?? 'silent', text};
 }
 
 async function readFrames(response, onFrame) {
@@ -28,7 +29,7 @@ async function readFrames(response, onFrame) {
   }
 }
 
-// onFault gets {why, text}, where why is 'silent', 'login' or 'viewers'. A fault lasts until the next frame.
+// onFault gets {why, text}, where why is 'silent', 'login', 'viewers' or 'request'. A fault lasts until the next frame.
 export async function listen(onFrame, onFault) {
   // Time of day, because other clocks stand still while a laptop sleeps.
   let frameAt = Date.now();
@@ -41,10 +42,11 @@ export async function listen(onFrame, onFault) {
   const watchdog = setInterval(() => {
     const now = Date.now();
     if (!hasFault && now - frameAt > SILENT_MILLIS) {
-      report({why: 'silent', text: 'It may be frozen or overloaded, or the network to it is cut.'});
+      report(SILENCE);
     }
     if (now - Math.max(frameAt, attempt.at) > GIVE_UP_MILLIS) {
       attempt.control.abort();
+      report(SILENCE);
     }
   }, 500);
   for (;;) {

@@ -38,9 +38,10 @@ function compaction(report) {
   return jobs ? (total ? Math.floor((100 * done) / total) + ' %' : 'starting') : '';
 }
 
-function status(node) {
-  const text = node.status + (node.status === 'up' ? '' : ' for ' + span(node.silentMillis));
-  return node.maintenanceMillis ? text + ', in maintenance' : mark(text, node.status === 'up');
+function status(node, troubled) {
+  const isUp = node.status === 'up';
+  const text = node.status + (isUp ? (troubled.has(node.name) ? ', has a problem' : '') : ' for ' + span(node.silentMillis));
+  return node.maintenanceMillis ? text + ', in maintenance' : mark(text, isUp && !troubled.has(node.name));
 }
 
 function standing({says, outOfStep, status}, state) {
@@ -67,11 +68,12 @@ export function drawNodes(state, marked) {
   const view = state.nodes.find((node) => node.name === other)?.says;
   const belief = ({name}) => (Object.hasOwn(view.notUp, name) ? mark(view.notUp[name], false) : mark('up', true));
   const colour = colours(state.nodes);
+  const troubled = new Set(state.problems.filter((problem) => problem.severity !== 'note').flatMap((problem) => problem.nodes));
   const address = (node) => node.endpoint + (node.roundTripMicros < 0 ? '' : `, round trip ${time(node.roundTripMicros)}`);
   const figure = (head, cell) => [head, (node) => (node.report ? cell(node.report, rates.get(node.name), node) : ''), 'number'];
   const columns = [
     ['Node', (node) => element('span', {title: address(node)}, swatch(colour.get(node.rack)), node.name), 'name'],
-    ['Status', status],
+    ['Status', (node) => status(node, troubled)],
     ...(other ? [[`${other} sees`, (node) => (view ? belief(node) : 'no response'), 'name']] : []),
     ['State', (node) => standing(node, state)],
     ['Rack', (node) => node.rack, 'name'],

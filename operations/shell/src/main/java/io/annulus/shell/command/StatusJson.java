@@ -43,10 +43,13 @@ final class StatusJson {
                 .withEach("members", members, view -> fields(view, shares, opinions, versions));
     }
 
-    /** The cluster's problems, without maintenance. */
+    /** The cluster's problems, without maintenance and without the notes about other nodes. */
     static List<String> problems(Annulus annulus) {
+        NodeId self = annulus.status().self().node();
         return annulus.clusterProblems().stream()
                 .filter(entry -> !entry.kind().equals(ClusterProblem.MAINTENANCE))
+                .filter(entry -> entry.severity() != ClusterProblem.Severity.NOTE
+                        || entry.nodes().contains(self))
                 .map(ClusterProblem::message)
                 .toList();
     }

@@ -77,10 +77,12 @@ final class ClusterChecks {
             return Stream.empty();
         }
         List<String> problems = annulus.problems();
-        boolean isOutageListed =
-                annulus.clusterProblems().stream().anyMatch(entry -> entry.severity() == ClusterProblem.Severity.ERROR);
+        boolean isOutageListed = annulus.clusterProblems().stream()
+                .anyMatch(entry -> entry.severity() == ClusterProblem.Severity.ERROR
+                        && entry.kind().equals(ClusterProblem.DOWN));
         return HealthVerdict.notReady(annulus).stream()
-                .filter(objection -> !isOutageListed && !problems.contains(objection))
+                .filter(objection -> !problems.contains(objection))
+                .filter(objection -> !(isOutageListed && objection.startsWith(HealthVerdict.TOO_FEW_REPLICAS)))
                 .flatMap(objection -> Fault.warning(
                         objection,
                         "The node's readiness check fails.",

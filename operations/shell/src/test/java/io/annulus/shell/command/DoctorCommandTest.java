@@ -23,7 +23,7 @@ class DoctorCommandTest extends CommandFixture {
     void tellsWhatIsWrongAndFails() {
         String printed = examine();
         assertTrue(printed.startsWith("ERROR problems: another node uses the name node1\n    why: "), printed);
-        assertTrue(printed.contains("WARNING members-down: n2 has been silent for 9 s\n"), printed);
+        assertTrue(printed.contains("WARNING members-down: n2 is down.\n"), printed);
         assertTrue(printed.contains("checks; errors: 1,"), printed);
     }
 

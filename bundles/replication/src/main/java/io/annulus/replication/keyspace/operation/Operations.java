@@ -145,7 +145,9 @@ public final class Operations {
         if (!node.loop().tryExecute(task)) {
             unanswered.remove(task);
             access.leave(bytes);
-            stage.completeExceptionally(Failures.notQueued(node.loop(), admission.retryAfterMillis()));
+            AnnulusException notQueued = Failures.notQueued(node.loop(), admission.retryAfterMillis());
+            node.failingCalls().failed(asked.keyspace(), notQueued);
+            stage.completeExceptionally(notQueued);
         }
     }
 

@@ -78,12 +78,13 @@ public final class FailingCalls {
         }
     }
 
-    /** Ignores errors that are the caller's own, and those of a handle that was closed. */
+    /** Ignores errors that are the caller's own, such as a guarantee that the keyspace never gives, and those of a handle that was closed. */
     public void failed(String keyspace, Throwable cause) {
         if (cause instanceof UnavailableException
                 || cause instanceof OutcomeUnknownException
                 || cause instanceof OverloadedException
-                || cause instanceof GuaranteeNotMetException
+                || cause instanceof GuaranteeNotMetException unmet
+                        && !unmet.receipt().replicas().isEmpty()
                 || cause instanceof CorruptRangeException) {
             Window window = windows.computeIfAbsent(keyspace, any -> new Window());
             window.error = cause.getClass();

@@ -46,6 +46,9 @@ final class DiskProblem {
     }
 
     private static String advice(DiskSpace space) {
+        if (space.usedBytes() > 0 && space.reserveBytes() > space.usedBytes() + space.freeBytes()) {
+            return "The reserve is larger than the whole disk, so lower reserve.bytes in annulus.storage.cfg, or enlarge the disk";
+        }
         return refusesDeletes(space)
                 ? "Delete other files or snapshots, or enlarge the disk. With a few MiB free, kv:truncate and kv:keyspace-drop work too"
                 : "Delete data, snapshots or other files, or add a node";

@@ -14,6 +14,12 @@ class DiskProblemTest {
     private static final long MIB = 1 << 20;
 
     @Test
+    void aReserveThatNoDeletionCanFreeIsNamed() {
+        String text = text(new DiskSpace("/data", 60 * MIB, 512 * MIB, 240 * MIB), List.of());
+        assertTrue(text.contains("lower reserve.bytes"), text);
+    }
+
+    @Test
     void warnsBelowTwiceTheReserveWithTheLargestUsesFirst() {
         StorageFigures figures = new StorageFigures(
                 List.of(table("_hints", 20), table("carts", 900)),

@@ -3,8 +3,11 @@ package io.annulus.itests.scenario.ring;
 import static io.annulus.rig.sim.TestData.bytes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.annulus.api.GuaranteeNotMetException;
+import io.annulus.api.ReadOptions;
 import io.annulus.api.WriteResult;
 import io.annulus.api.admin.ClusterProblem;
 import io.annulus.api.admin.ClusterProblem.Severity;
@@ -155,6 +158,20 @@ class ClusterProblemsTest {
                         List.of(ring.id(2)), alarm(i, Severity.ERROR).nodes()));
         assertEquals(ClusterProblem.CALLS, only(1).kind());
         assertFalse(only(1).message().contains("secret"));
+    }
+
+    @Test
+    void aCallThatTheKeyspaceNeverAllowsIsNoProblemOfTheCluster() {
+        ring = SimulatedRing.of(3)
+                .set("annulus.keyspace-default/durability", "written")
+                .start();
+        for (int second = 0; second < 15; second++) {
+            assertInstanceOf(
+                    GuaranteeNotMetException.class,
+                    ring.failure(ring.keyspace(2).get(bytes("key"), ReadOptions.atomic())));
+            ring.seconds(1);
+        }
+        assertFalse(isAnyAlarmed());
     }
 
     @Test

@@ -74,7 +74,8 @@ final class AbsentNodes {
     /** Whether a problem only follows from a node that is down, and so needs no entry of its own. */
     boolean explains(Problem problem) {
         List<NodeId> suspects = switch (problem.kind()) {
-            case Problem.HINTS, Problem.VOTERS, "disposable" -> missed;
+            case Problem.HINTS, "disposable" -> missed;
+            case Problem.VOTERS -> hasVoters() ? List.of() : missed;
             case Problem.JOB -> joiners;
             default -> List.of();
         };
@@ -113,8 +114,19 @@ final class AbsentNodes {
                 missed,
                 subject(missed) + " down" + (isLong ? ", for " + duration(silence.getMin()) + " now." : "."),
                 effect,
-                missed.size() == joiners.size() ? advice : advice + " " + lossAdvice.get(),
+                areGivenUp()
+                        ? "The ring is replacing or removing " + ProblemText.names(missed)
+                                + ". kv:jobs shows the progress."
+                        : missed.size() == joiners.size() ? advice : advice + " " + lossAdvice.get(),
                 silence.getMax() < OwnProblems.LASTING_SECONDS * 1_000L));
+    }
+
+    private boolean areGivenUp() {
+        return ring.members().stream()
+                .filter(ring::isDead)
+                .map(RingMember::node)
+                .collect(Collectors.toSet())
+                .containsAll(missed);
     }
 
     private boolean hasVoters() {

@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Which default calls fail while some replicas are missing. It looks at every arc, because a sample could miss the one that two missing members
@@ -31,13 +32,15 @@ final class Availability {
      * @param down members that are marked down, and so get stand-ins
      * @param withoutReads members that are up, but count toward no read quorum
      * @param withoutWrites members that are up, but refuse writes
+     * @param notServing by keyspace, members that are up but do not serve it
      */
     record Facts(
             Ring ring,
             List<KeyspaceSettings> keyspaces,
             Set<NodeId> down,
             Set<NodeId> withoutReads,
-            Set<NodeId> withoutWrites) {}
+            Set<NodeId> withoutWrites,
+            Map<String, Set<NodeId>> notServing) {}
 
     /**
      * @param reads the part of the keys, 0 to 1, whose reads fail, and likewise the next two
@@ -60,9 +63,22 @@ final class Availability {
         for (KeyspaceSettings keyspace : facts.keyspaces()) {
             KeyspaceQuorum quorum =
                     facts.ring().alteredQuorum(keyspace.name()).orElse(RingKeyspaces.quorumOf(keyspace));
+            Set<NodeId> lacking = facts.notServing().getOrDefault(keyspace.name(), Set.of());
             List<Object> key = List.of(
-                    keyspace.linearizable(), keyspace.sloppy(), quorum.copies(), quorum.reads(), quorum.writes());
-            losses.put(keyspace.name(), byQuorums.computeIfAbsent(key, any -> lossOf(keyspace)));
+                    lacking,
+                    keyspace.linearizable(),
+                    keyspace.sloppy(),
+                    quorum.copies(),
+                    quorum.reads(),
+                    quorum.writes());
+            losses.put(
+                    keyspace.name(),
+                    byQuorums.computeIfAbsent(
+                            key,
+                            any -> lossOf(
+                                    keyspace,
+                                    union(facts.withoutReads(), lacking),
+                                    union(facts.withoutWrites(), lacking))));
         }
     }
 
@@ -109,21 +125,25 @@ final class Availability {
                 : ProblemText.keyspaces(keyspaces);
     }
 
-    private Loss lossOf(KeyspaceSettings keyspace) {
+    private static Set<NodeId> union(Set<NodeId> some, Set<NodeId> others) {
+        return Stream.concat(some.stream(), others.stream()).collect(Collectors.toSet());
+    }
+
+    private Loss lossOf(KeyspaceSettings keyspace, Set<NodeId> withoutReads, Set<NodeId> withoutWrites) {
         int bits = Math.max(1, facts.ring().finestArcBits());
         double part = 1.0 / (1L << bits);
         long writable = facts.ring().members().stream()
-                .filter(member -> member.weight() > 0 && serves(member, facts.withoutWrites()))
+                .filter(member -> member.weight() > 0 && serves(member, withoutWrites))
                 .count();
         Loss all = new Loss(0, 0, 0, Long.MAX_VALUE);
         for (long arc = 0; arc < 1L << bits; arc++) {
             Replicas replicas = facts.ring().replicas(new Token(arc << (Long.SIZE - bits), 0), keyspace);
             ReplicaSet readers = replicas.read();
-            long reads = serving(readers, facts.withoutReads())
-                    - (keyspace.linearizable() ? readers.majority() : readers.reads());
+            long reads =
+                    serving(readers, withoutReads) - (keyspace.linearizable() ? readers.majority() : readers.reads());
             long writes = keyspace.linearizable() ? reads : Long.MAX_VALUE;
             for (ReplicaSet writers : replicas.write()) {
-                writes = Math.min(writes, spareWriters(writers, keyspace, writable));
+                writes = Math.min(writes, spareWriters(writers, keyspace, withoutWrites, writable));
             }
             long spare = Math.min(reads, writes);
             all = new Loss(
@@ -136,8 +156,9 @@ final class Availability {
     }
 
     /** A stand-in takes the place of an owner that is down, but not of one that refuses. */
-    private long spareWriters(ReplicaSet set, KeyspaceSettings keyspace, long writableMembers) {
-        long owners = serving(set, facts.withoutWrites());
+    private long spareWriters(
+            ReplicaSet set, KeyspaceSettings keyspace, Set<NodeId> withoutWrites, long writableMembers) {
+        long owners = serving(set, withoutWrites);
         if (keyspace.linearizable()) {
             return owners - set.majority();
         }

@@ -1,6 +1,7 @@
 package io.annulus.replication.admin.health.cluster;
 
 import io.annulus.api.Annulus;
+import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.admin.ClusterProblem;
 import io.annulus.api.admin.ClusterProblem.Severity;
 import io.annulus.api.admin.Problem;
@@ -9,6 +10,7 @@ import io.annulus.api.cluster.MemberView;
 import io.annulus.api.cluster.NodeId;
 import io.annulus.api.ring.Ring;
 import io.annulus.replication.admin.health.NodeHealth;
+import io.annulus.replication.admin.health.ServingMembers;
 import io.annulus.replication.node.context.NodeContext;
 import io.annulus.replication.node.context.Routes;
 import io.annulus.spi.health.LossAdvice;
@@ -41,6 +43,7 @@ public final class ClusterHealth {
     private final Annulus annulus;
     private final NodeContext node;
     private final NodeHealth health;
+    private final ServingMembers serving;
     private final ReportTable table = new ReportTable();
     private final ReportGossip gossip;
     private final OwnProblems own;
@@ -55,7 +58,8 @@ public final class ClusterHealth {
 
     private volatile Optional<Map.Entry<LossAdvice, String>> lastAdvice = Optional.empty();
 
-    public ClusterHealth(Annulus annulus, NodeContext node, NodeHealth health) {
+    public ClusterHealth(Annulus annulus, NodeContext node, NodeHealth health, ServingMembers serving) {
+        this.serving = serving;
         this.annulus = annulus;
         this.node = node;
         this.health = health;
@@ -94,6 +98,7 @@ public final class ClusterHealth {
                 .forEach(shared -> entries.add(ReportedEntry.of(
                         shared,
                         availability,
+                        node.self(),
                         shared.nodes().equals(List.of(node.self())) && own.isNew(shared.problem()))));
         boolean lacksQuorums = availability.filter(Availability::failsCalls).isPresent();
         return entries.stream()
@@ -149,11 +154,7 @@ public final class ClusterHealth {
 
     private OwnProblems.Sample sample() {
         List<Problem> problems = new ArrayList<>(health.problems());
-        // Ahead of the other problems with which the node serves, so that a report always has room for it.
-        node.failingCalls()
-                .problem()
-                .ifPresent(calls -> problems.add(
-                        (int) problems.stream().filter(Problem::stopsService).count(), calls));
+        node.failingCalls().problem().ifPresent(problems::add);
         return new OwnProblems.Sample(problems, health.refusesWrites(problems));
     }
 
@@ -187,8 +188,17 @@ public final class ClusterHealth {
                             withoutWrites.add(report.node());
                         }
                     });
-            Availability.Facts facts = new Availability.Facts(
-                    ring, annulus.keyspaces(), AbsentNodes.downIn(ring, views), withoutReads, withoutWrites);
+            Set<NodeId> down = AbsentNodes.downIn(ring, views);
+            List<KeyspaceSettings> keyspaces = annulus.keyspaces();
+            // The first question about a keyspace sends probes, which a healthy cluster does not need.
+            boolean isWhole = down.isEmpty() && withoutReads.isEmpty() && withoutWrites.isEmpty();
+            Map<String, Set<NodeId>> notServing = isWhole
+                    ? Map.of()
+                    : keyspaces.stream()
+                            .map(KeyspaceSettings::name)
+                            .collect(Collectors.toMap(name -> name, serving::notServing));
+            Availability.Facts facts =
+                    new Availability.Facts(ring, keyspaces, down, withoutReads, withoutWrites, notServing);
             return lastAvailability.filter(last -> last.facts().equals(facts)).orElseGet(() -> new Availability(facts));
         });
         lastAvailability = found;

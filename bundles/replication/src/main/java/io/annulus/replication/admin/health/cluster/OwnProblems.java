@@ -5,6 +5,7 @@ import io.annulus.api.admin.Problem;
 import io.annulus.replication.node.context.NodeContext;
 import io.annulus.spi.health.ProblemText;
 import io.annulus.spi.message.HealthGossip.Report;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +24,9 @@ final class OwnProblems {
     private static final int MOST_PROBLEMS = 8;
     private static final int MOST_CHARACTERS = 1_000;
 
+    /** The least time between two reports, so that a state which flaps does not flood the cluster. */
+    private static final int PAUSE_SECONDS = 3;
+
     /** New numbers in a text are published at most this often, and less often in a cluster of over 100 nodes. */
     private static final int REFRESH_SECONDS = 10;
 
@@ -36,7 +40,7 @@ final class OwnProblems {
     private final ReportGossip gossip;
     private Map<String, Integer> samplesByKind = Map.of();
     private Optional<Report> published = Optional.empty();
-    private int samplesSincePublished;
+    private long samplesSincePublished = PAUSE_SECONDS;
 
     /** Written on the event loop, read by any thread. */
     private volatile Lasting lasting;
@@ -67,6 +71,9 @@ final class OwnProblems {
         List<Problem> problems = SameCauses.ofOneNode(sample.problems(), sample.refusesWrites()).stream()
                 // Each node works out the quorums for itself.
                 .filter(problem -> isLasting(problem, kinds) && !problem.kind().equals(Problem.READS))
+                .sorted(Comparator.comparing(problem -> !ClientEffects.failsCalls(problem)
+                        && !ClientEffects.isOfWrites(problem)
+                        && !ClientEffects.isOfReads(problem)))
                 .limit(MOST_PROBLEMS)
                 .map(OwnProblems::shortened)
                 .toList();
@@ -88,7 +95,7 @@ final class OwnProblems {
                 : known.equals(published)
                         && known.get().refusesWrites() == refusesWrites
                         && isRecent(known.get(), problems);
-        if (!isCurrent) {
+        if (!isCurrent && samplesSincePublished >= PAUSE_SECONDS) {
             long version =
                     Math.max(node.clock().millis(), known.map(Report::version).orElse(0L) + 1);
             published = Optional.of(new Report(node.self(), version, refusesWrites, problems));

@@ -30,10 +30,11 @@ final class SameCauses {
     /** Leaves out what follows from another problem of the node, and merges what differs only in its keyspace. */
     static List<Problem> ofOneNode(List<Problem> problems, boolean refusesWrites) {
         boolean isHung = problems.stream().anyMatch(problem -> problem.kind().equals(Problem.HUNG_DISK));
+        boolean cannotCatchUp = refusesWrites || problems.stream().anyMatch(ClientEffects::isOfReads);
         Map<Problem, List<Problem>> alike = new LinkedHashMap<>();
         for (Problem problem : problems) {
             boolean follows = isHung && problem.kind().equals(Problem.SLOW_DISK)
-                    || refusesWrites && problem.kind().equals("catching-up");
+                    || cannotCatchUp && problem.kind().equals("catching-up");
             if (!follows) {
                 Problem key = keyspaceOf(problem).isEmpty()
                         ? problem
@@ -44,14 +45,17 @@ final class SameCauses {
         return alike.values().stream().map(SameCauses::merged).toList();
     }
 
-    /** Merges the problems of different nodes that have the same headline. The first node in the map lends its words. */
+    /** Merges the problems of different nodes whose causes have the same words. The first node in the map lends its words. */
     static List<Shared> ofNodes(Map<NodeId, List<Problem>> byNode) {
         Map<List<Object>, Map<NodeId, Problem>> alike = new LinkedHashMap<>();
         byNode.forEach((node, problems) -> {
             Map<Problem, Integer> occurrences = new HashMap<>();
             for (Problem problem : problems) {
-                Problem headline = worded(problem, ProblemText.headline(withoutKeyspaces(problem)));
-                List<Object> key = List.of(headline, occurrences.merge(headline, 1, Integer::sum));
+                Problem cause = worded(
+                        problem,
+                        ProblemText.withoutFigures(
+                                ProblemText.causeAndRest(problem.message()).get(0)));
+                List<Object> key = List.of(cause, occurrences.merge(cause, 1, Integer::sum));
                 alike.computeIfAbsent(key, any -> new LinkedHashMap<>()).put(node, problem);
             }
         });

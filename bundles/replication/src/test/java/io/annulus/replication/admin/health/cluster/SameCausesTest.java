@@ -34,12 +34,12 @@ class SameCausesTest {
         Problem files = Problem.degraded(Problem.STORAGE, "Storage: no files are left.");
         Map<NodeId, List<Problem>> byNode = new TreeMap<>();
         byNode.put(new NodeId("a"), SameCauses.ofOneNode(List.of(bytes, files), false));
-        byNode.put(new NodeId("b"), List.of(bytes));
+        byNode.put(new NodeId("b"), List.of(files));
 
         assertEquals(
-                List.of("a and b: Storage: no bytes are left.", "a: Storage: no files are left."),
+                List.of("a: Storage: no bytes are left.", "a and b: Storage: no files are left."),
                 SameCauses.ofNodes(byNode).stream()
-                        .map(shared -> ReportedEntry.of(shared, Optional.empty(), false)
+                        .map(shared -> ReportedEntry.of(shared, Optional.empty(), new NodeId("a"), false)
                                 .cause())
                         .toList());
     }
