@@ -222,7 +222,12 @@ class NodeRingTest {
         cluster.world.runFor(Duration.ofSeconds(5));
         assertEquals(Standing.AMNESIAC, cluster.at(2).service().state().standing());
 
-        cluster.await(cluster.at(1).topology().add(new RingChange.Replace(new NodeId("n2"), cluster.member(2))));
+        RingChange readmission = new RingChange.Replace(new NodeId("n2"), cluster.member(2));
+        cluster.await(cluster.at(1).topology().add(readmission));
+        RuntimeException again = assertThrows(
+                RuntimeException.class,
+                () -> cluster.await(cluster.at(1).topology().add(readmission)));
+        assertTrue(again.getMessage().contains("is already planned"), again::toString);
         cluster.await(cluster.at(1).topology().commit(false));
         assertTrue(cluster.world.runUntil(
                 () -> cluster.at(2).service().state().standing() == Standing.JOINING, MovingCluster.LIMIT));

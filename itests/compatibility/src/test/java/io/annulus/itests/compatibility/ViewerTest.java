@@ -60,7 +60,8 @@ class ViewerTest {
 
     /** The methods of the node's services that change nothing. A viewer's command may call no other. */
     private static final Set<String> READS = Set.of("""
-            Annulus.awaitHints Annulus.clients Annulus.diagnose Annulus.endpoints Annulus.hints Annulus.hotKeys
+            Annulus.awaitHints Annulus.clients Annulus.clusterProblems Annulus.diagnose Annulus.endpoints
+            Annulus.hints Annulus.hotKeys
             Annulus.keyspace Annulus.keyspaceSources Annulus.keyspaces Annulus.maintenance Annulus.members
             Annulus.operations Annulus.opinions Annulus.problems Annulus.reach Annulus.reports Annulus.ring
             Annulus.status Annulus.tombstones Backups.gaps Backups.list Backups.status Backups.verify EventLoop.fault

@@ -230,7 +230,9 @@ public class RestartRaceIT {
         await(text, () -> problems().toString().contains(text));
         assertTrue(run("kv:status --check").contains(text));
         assertTrue(doctor().contains(text));
-        assertTrue(watch.objections(NodeWatch.Question.RING).toString().contains(text));
+        await(
+                "an alarm",
+                () -> watch.objections(NodeWatch.Question.RING).toString().contains(text));
     }
 
     /** A service listener runs inside the start. From there it has Configuration Admin restart the runtime, on which every part depends. */

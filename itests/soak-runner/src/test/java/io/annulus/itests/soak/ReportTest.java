@@ -26,7 +26,7 @@ class ReportTest {
 
     @Test
     void theVerdictNamesTheEventsThatDidNotOccur() {
-        List.of("restart", "kill", "redeploy", "fill", "join", "repair", "client", "burst", "narrowing")
+        List.of("restart", "kill", "redeploy", "fill", "join", "repair", "client", "burst", "narrowing", "drain")
                 .forEach(event -> run.mark(event, "", 0));
 
         assertEquals(
