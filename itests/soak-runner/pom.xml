@@ -13,6 +13,8 @@
   <name>Annulus :: Integration tests :: soak</name>
 
   <properties>
+    <!-- The agent also runs as a bundle in Karaf. -->
+    <maven.compiler.release>${annulus.karaf.java}</maven.compiler.release>
     <annulus.unpublished>true</annulus.unpublished>
     <annulus.exempt>io/annulus/itests/**</annulus.exempt>
   </properties>

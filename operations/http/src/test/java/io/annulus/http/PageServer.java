@@ -1,5 +1,6 @@
 package io.annulus.http;
 
+import java.util.concurrent.Semaphore;
 import io.annulus.api.watch.NodeWatch.Question;
 import io.annulus.http.server.Content;
 import io.annulus.http.server.Routes;
@@ -15,16 +16,17 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** The real routes and server, with a frame that the test sets. It is sent every 10 ms, so that a stream ends after a few seconds. */
+/** The real routes and server, which repeat a frame that the test sets. */
 final class PageServer implements Content, AutoCloseable {
 
-    /** Set by the test and read by the server's threads, as are the next two. Empty for a node that is frozen. */
+    /** Set by the test and read by the server's threads, as are the next three. Empty for a node that is frozen. */
     volatile Optional<String> frame = Optional.empty();
 
     volatile AccessPolicy policy = new AccessPolicy.Open();
+    volatile long pauseMillis = 100;
     volatile String password = "secret";
 
-    final AtomicInteger framesSent = new AtomicInteger();
+    final Semaphore framesSent = new Semaphore(0);
 
     private final CountDownLatch closed = new CountDownLatch(1);
     private final WebServer server;
@@ -43,10 +45,10 @@ final class PageServer implements Content, AutoCloseable {
 
     @Override
     public Optional<String> nextFrame() throws InterruptedException {
-        while (!closed.await(10, TimeUnit.MILLISECONDS)) {
+        while (!closed.await(pauseMillis, TimeUnit.MILLISECONDS)) {
             Optional<String> current = frame;
             if (current.isPresent()) {
-                framesSent.incrementAndGet();
+                framesSent.release();
                 return current;
             }
         }

@@ -1,5 +1,7 @@
 package io.annulus.http;
 
+import java.util.concurrent.TimeUnit;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -109,9 +111,9 @@ class RingPageTest {
     void aStreamThatEndsIsNoAlarm() throws IOException, InterruptedException {
         browser.ask("new MutationObserver(() => window.alarmed ||= " + IS_STALE
                 + ").observe(document.body, {attributes: true})");
-        while (server.framesSent.get() < 320) {
-            browser.await("true");
-        }
+        server.pauseMillis = 1;
+        assertTrue(server.framesSent.tryAcquire(320, 1, TimeUnit.MINUTES));
+        server.pauseMillis = 100;
         node.nodes = 8;
         send();
         awaitNodes(8);
@@ -221,6 +223,7 @@ class RingPageTest {
                 "backup", "0\nff 3 3000 b\nfalse\nff 1 1000 a\n1000\n1\nThe directory /var/backups is full.");
         send();
         awaitNodes(64);
+        server.pauseMillis = 1_000;
         for (int width : List.of(1_280, 390)) {
             browser.narrow(width, 3_000);
             browser.photograph(PICTURES.resolve("ring-page-large-" + width + ".png"));

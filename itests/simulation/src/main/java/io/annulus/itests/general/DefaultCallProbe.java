@@ -30,6 +30,7 @@ final class DefaultCallProbe {
     private final Object incarnation;
     private final Deque<Outcome> outcomes = new ArrayDeque<>();
     private int successes;
+    private boolean hasFailedOnce;
 
     DefaultCallProbe(Call failed) {
         first = failed;
@@ -38,6 +39,10 @@ final class DefaultCallProbe {
 
     Call first() {
         return first;
+    }
+
+    boolean hasFailed() {
+        return hasFailedOnce;
     }
 
     boolean isOver() {
@@ -75,6 +80,7 @@ final class DefaultCallProbe {
 
     private void end(boolean isPut, boolean hasFailed) {
         outcomes.add(new Outcome(first.stage().world.nanos(), isPut, hasFailed));
+        hasFailedOnce |= hasFailed;
         successes = hasFailed ? 0 : successes + 1;
     }
 }

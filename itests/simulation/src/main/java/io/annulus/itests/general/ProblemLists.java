@@ -1,5 +1,6 @@
 package io.annulus.itests.general;
 
+import java.util.function.Predicate;
 import io.annulus.api.Annulus;
 import io.annulus.api.admin.ClusterProblem;
 import io.annulus.api.cluster.MemberStatus;
@@ -71,8 +72,11 @@ final class ProblemLists {
     private void look() {
         stage.world.after(LOOK, this::look);
         suspicions.values().removeIf(suspicion -> suspicion.probe().isOver());
+        Map<Annulus, Boolean> alarmed = new HashMap<>();
         for (Suspicion suspicion : List.copyOf(suspicions.values())) {
-            checkAlarms(suspicion);
+            if (suspicion.probe().hasFailed()) {
+                checkAlarms(suspicion, annulus -> alarmed.computeIfAbsent(annulus, ProblemLists::showsFailures));
+            }
             suspicion.probe().step(puts);
         }
         boolean isFaulty = stage.runningFaults > 0 || stage.world.network().lost() > lostMessages;
@@ -88,13 +92,13 @@ final class ProblemLists {
         }
     }
 
-    private void checkAlarms(Suspicion suspicion) {
+    private void checkAlarms(Suspicion suspicion, Predicate<Annulus> isAlarmed) {
         Call call = suspicion.probe().first();
         long now = stage.world.nanos();
         Map<Annulus, SimulatedAnnulus> unaware = new LinkedHashMap<>();
         call.region()
                 .serving()
-                .filter(node -> canReach(node, call.node()) && !showsFailures(annulusOf(node)))
+                .filter(node -> canReach(node, call.node()) && !isAlarmed.test(annulusOf(node)))
                 .forEach(node -> unaware.put(annulusOf(node), node));
         suspicion.unawareNanos().keySet().retainAll(unaware.keySet());
         unaware.keySet().forEach(annulus -> suspicion.unawareNanos().putIfAbsent(annulus, now));
