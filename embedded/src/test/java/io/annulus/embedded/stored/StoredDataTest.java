@@ -168,6 +168,7 @@ class StoredDataTest {
     }
 
     /** Node 1 is restored by copying its snapshot to an empty directory, the others by the release's {@code kv:restore}. */
+    @Tag("thorough")
     @Test
     void snapshotIsRestoredAYearLater() throws IOException {
         sample.unpack("node1/snapshots/" + SampleCluster.SNAPSHOT, SampleCluster.directory(root, 1));

@@ -1,6 +1,5 @@
 package io.annulus.itests.general;
 
-import java.util.function.Predicate;
 import io.annulus.api.Annulus;
 import io.annulus.api.admin.ClusterProblem;
 import io.annulus.api.cluster.MemberStatus;
@@ -18,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Scheduled backups of a ring in which ten nodes are always down. The property {@code annulus.backup.nodes} sets its size, from 30. */
-@Tag("slow")
+@Tag("thorough")
 class LargeRingBackupsTest {
     private static final int SIZE = Integer.getInteger("annulus.backup.nodes", 30);
     private static final int DOWN = 10;

@@ -101,6 +101,7 @@ class SimulationMainTest {
         assertTrue(output().contains("Specify a file in an existing directory"), output());
     }
 
+    @Tag("thorough")
     @Test
     void historyOfAFailedRunIsKept(@TempDir Path folder) throws Exception {
         Path file = folder.resolve("history.jsonl");

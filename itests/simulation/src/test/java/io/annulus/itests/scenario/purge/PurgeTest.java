@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class PurgeTest {
 
+    @Tag("thorough")
     @Test
     void aMemberThatStaysDownIsReportedUntilThePurgeCompletes() {
         SimulatedRing store = SimulatedRing.of(3)
