@@ -2,6 +2,7 @@ package io.annulus.itests.soak.check;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -16,6 +17,15 @@ public final class Outages {
     private record Call(long millis, boolean hasFailed) {}
 
     private final Map<String, Deque<Call>> calls = new TreeMap<>();
+    private final Map<String, Long> alarmedMillis = new HashMap<>();
+
+    /** Takes the result of a look at a node's list. Returns whether it had an alarm in the last 5 s, because an alarm ends at once with its cause. */
+    public synchronized boolean hasAlarmed(String node, boolean hasAlarm, long millis) {
+        if (hasAlarm) {
+            alarmedMillis.put(node, millis);
+        }
+        return alarmedMillis.containsKey(node) && millis - alarmedMillis.get(node) < PART_MILLIS;
+    }
 
     public synchronized void called(String node, boolean hasFailed, long millis) {
         calls.computeIfAbsent(node, any -> new ArrayDeque<>()).add(new Call(millis, hasFailed));

@@ -78,9 +78,11 @@ public final class Monitor implements AutoCloseable {
         long start = run.millis();
         List<String> failing = outages.failingNodes(start);
         List<String> complaints = node.complaints();
+        boolean hasAlarmed =
+                outages.hasAlarmed(node.name(), complaints.stream().anyMatch(text -> text.startsWith("alarm ")), start);
         if (!failing.isEmpty()) {
             run.count("checks of alarms");
-            if (complaints.stream().noneMatch(text -> text.startsWith("alarm "))) {
+            if (!hasAlarmed) {
                 run.find("missing alarm", node.name(), "most calls through " + failing + " have failed for 15 s");
             }
         }

@@ -43,6 +43,11 @@ class HealthTest {
 
         assertEquals(List.of("lasting"), outages.failingNodes(15_000));
         assertEquals(List.of(), outages.failingNodes(20_000));
+        assertEquals(
+                List.of(false, true, true, false),
+                IntStream.of(0, 1_000, 5_999, 6_000)
+                        .mapToObj(millis -> outages.hasAlarmed("node", millis == 1_000, millis))
+                        .toList());
     }
 
     @Test
