@@ -14,10 +14,10 @@ public final class ProblemText {
 
     private static final Pattern END_OF_HEADLINE = Pattern.compile("[:;.](?:\\s|$)");
 
-    private static final Pattern END_OF_SENTENCE = Pattern.compile("(?<=\\.) (?=[A-Z]|kv:)");
+    private static final Pattern END_OF_SENTENCE = Pattern.compile(" (?<=\\. )(?=[A-Z]|kv:)");
 
     /** A word or two, such as "Storage:", name no cause. */
-    private static final Pattern END_OF_CLAUSE = Pattern.compile("(?<=.{20})[:;] ");
+    private static final Pattern END_OF_CLAUSE = Pattern.compile("[:;] (?<=.{22})");
 
     private static final int LONGEST_CAUSE = 120;
 

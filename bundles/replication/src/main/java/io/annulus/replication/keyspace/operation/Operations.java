@@ -8,6 +8,7 @@ import io.annulus.api.OverloadedException;
 import io.annulus.api.ReadResult;
 import io.annulus.api.Receipt;
 import io.annulus.api.Sibling;
+import io.annulus.api.StoreClosedException;
 import io.annulus.api.TimedRead;
 import io.annulus.api.WriteFate;
 import io.annulus.api.WriteResult;
@@ -23,6 +24,7 @@ import io.annulus.replication.node.load.OperationTimes;
 import io.annulus.replication.node.load.Window;
 import io.annulus.replication.replica.fence.WriteIds;
 import io.annulus.spi.health.LoopFault;
+import io.annulus.spi.metadata.Generation;
 import io.annulus.spi.runtime.Completion;
 import java.util.Collection;
 import java.util.List;
@@ -283,7 +285,7 @@ public final class Operations {
             access.times().failed(asked.operation(), now - beginNanos, cause);
             if (!asked.compound()) {
                 timesOf(asked.keyspace()).failed(asked.operation(), now - beginNanos, cause);
-                node.failingCalls().failed(asked.keyspace(), cause);
+                countFailure(cause);
                 if (cause instanceof OverloadedException || hasTimedOutOnLiveOwners(cause, now)) {
                     measure(now);
                 }
@@ -292,6 +294,15 @@ public final class Operations {
                 stage.deliverFailure(node.knownCauses().explain(cause));
             }
             access.ended(this);
+        }
+
+        private void countFailure(Throwable cause) {
+            if (cause instanceof StoreClosedException closed
+                    && Generation.of(node.ring().agreed(), asked.keyspace()).isDropped()) {
+                node.failingCalls().failedAsDropped(asked.keyspace(), closed);
+            } else {
+                node.failingCalls().failed(asked.keyspace(), cause);
+            }
         }
 
         @Override

@@ -4,6 +4,7 @@ import io.annulus.api.CorruptRangeException;
 import io.annulus.api.GuaranteeNotMetException;
 import io.annulus.api.OutcomeUnknownException;
 import io.annulus.api.OverloadedException;
+import io.annulus.api.StoreClosedException;
 import io.annulus.api.UnavailableException;
 import io.annulus.api.admin.ClusterProblem;
 import io.annulus.api.admin.Problem;
@@ -86,10 +87,19 @@ public final class FailingCalls {
                 || cause instanceof GuaranteeNotMetException unmet
                         && !unmet.receipt().replicas().isEmpty()
                 || cause instanceof CorruptRangeException) {
-            Window window = windows.computeIfAbsent(keyspace, any -> new Window());
-            window.error = cause.getClass();
-            window.failed.increment();
+            count(keyspace, cause);
         }
+    }
+
+    /** Counts a call to a keyspace that an operator has dropped while it was in use. */
+    public void failedAsDropped(String keyspace, StoreClosedException cause) {
+        count(keyspace, cause);
+    }
+
+    private void count(String keyspace, Throwable cause) {
+        Window window = windows.computeIfAbsent(keyspace, any -> new Window());
+        window.error = cause.getClass();
+        window.failed.increment();
     }
 
     /** Call it once a second. */
@@ -115,8 +125,15 @@ public final class FailingCalls {
                 ClusterProblem.CALLS,
                 "Calls keep failing: the latest with " + error.getSimpleName() + ", in "
                         + ProblemText.keyspaces(keyspaces) + ". "
-                        + (error == OverloadedException.class
-                                ? "Spread the clients across the nodes, or add nodes. kv:clients shows who makes the calls."
-                                : "The application's error names the replicas that failed. Run kv:doctor and kv:net on the node."));
+                        + advice(error));
+    }
+
+    private static String advice(Class<?> error) {
+        if (error == StoreClosedException.class) {
+            return "The keyspace was dropped. Stop the calls, or run kv:keyspace-drop --reuse. kv:clients shows who makes them.";
+        }
+        return error == OverloadedException.class
+                ? "Spread the clients across the nodes, or add nodes. kv:clients shows who makes the calls."
+                : "The application's error names the replicas that failed. Run kv:doctor and kv:net on the node.";
     }
 }

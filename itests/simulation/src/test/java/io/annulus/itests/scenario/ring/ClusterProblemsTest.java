@@ -7,7 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.api.GuaranteeNotMetException;
+import io.annulus.api.Keyspace;
 import io.annulus.api.ReadOptions;
+import io.annulus.api.StoreClosedException;
 import io.annulus.api.WriteResult;
 import io.annulus.api.admin.ClusterProblem;
 import io.annulus.api.admin.ClusterProblem.Severity;
@@ -172,6 +174,19 @@ class ClusterProblemsTest {
             ring.seconds(1);
         }
         assertFalse(isAnyAlarmed());
+    }
+
+    @Test
+    void callsToADroppedKeyspaceAreListed() {
+        ring = SimulatedRing.of(3).start();
+        Keyspace handle = ring.keyspace(2);
+        ring.await(ring.annulus(1).dropKeyspace(SimulatedRing.KEYSPACE));
+        for (int second = 0; second < 15; second++) {
+            assertInstanceOf(StoreClosedException.class, ring.failure(handle.get(bytes("key"))));
+            ring.seconds(1);
+        }
+
+        assertTrue(alarm(1, Severity.ERROR).advice().contains("kv:keyspace-drop --reuse"));
     }
 
     @Test
