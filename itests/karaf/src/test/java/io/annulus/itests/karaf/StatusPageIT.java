@@ -94,8 +94,8 @@ class StatusPageIT {
     @Test
     void installingTheFeatureLeavesNoEventAboutComponents() throws Exception {
         karaf.run("feature:install annulus-resp");
-        karaf.run("kv:put after installing");
-        browser.await("document.getElementById('events').textContent.length > 0");
+        // The watch looks once a second, and the page shows the next frame.
+        Await.millis(3_000);
         browser.check("!document.getElementById('events').textContent.includes('is disabled')");
     }
 

@@ -24,7 +24,7 @@ final class Drain implements Event {
             TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
         }
         node.operate("undo-drain");
-        node.awaitReady();
+        node.await("readiness", () -> node.operate("objections", "READY").isEmpty());
         return node.name();
     }
 }
