@@ -1,6 +1,5 @@
 package io.annulus.http;
 
-import java.util.concurrent.Semaphore;
 import io.annulus.api.watch.NodeWatch.Question;
 import io.annulus.http.server.Content;
 import io.annulus.http.server.Routes;
@@ -13,8 +12,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /** The real routes and server, which repeat a frame that the test sets. */
 final class PageServer implements Content, AutoCloseable {
