@@ -90,7 +90,7 @@ class DecommissionTest {
         nodes.node(4).restart();
         nodes.seconds(20);
         assertEquals(RingJob.State.COPYING, job(job).state());
-        assertTrue(nodes.explanation(4).contains("kv:replace n4 n4"), nodes.explanation(4));
+        assertTrue(nodes.explanation(4).contains("kv:replace --commit n4 n4"), nodes.explanation(4));
 
         nodes.commitUnforced(nodes.readmitting(4));
         awaitEnd(job);
