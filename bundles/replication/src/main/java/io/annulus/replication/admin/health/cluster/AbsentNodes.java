@@ -12,6 +12,7 @@ import io.annulus.spi.health.ProblemText;
 import io.annulus.spi.metadata.Leavers;
 import io.annulus.spi.ring.AgreedValues;
 import io.annulus.spi.ring.Movement;
+import io.annulus.support.peer.Majority;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
@@ -52,8 +53,7 @@ final class AbsentNodes {
                 .toList();
         Set<NodeId> members = ring.members().stream().map(RingMember::node).collect(Collectors.toSet());
         joiners = ring.targetMembers().stream()
-                .filter(member ->
-                        down.contains(member.node()) && !members.contains(member.node()) && !ring.isDead(member))
+                .filter(member -> !members.contains(member.node()) && !ring.isDead(member))
                 .map(RingMember::node)
                 .filter(missed::contains)
                 .toList();
@@ -130,11 +130,7 @@ final class AbsentNodes {
     }
 
     private boolean hasVoters() {
-        return 2
-                        * ring.voters().stream()
-                                .filter(voter -> !silentMillis.containsKey(voter.node()))
-                                .count()
-                > ring.voters().size();
+        return Majority.among(ring.voters(), voter -> !silentMillis.containsKey(voter.node()));
     }
 
     private Optional<ClusterProblem> inMaintenance(boolean isDown) {
