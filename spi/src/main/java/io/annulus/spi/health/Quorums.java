@@ -5,7 +5,6 @@ import io.annulus.api.KeyspaceMode;
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.cluster.MemberView;
 import io.annulus.api.cluster.NodeId;
-import io.annulus.api.ring.ReplicaSet;
 import io.annulus.api.ring.Replicas;
 import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.Token;
@@ -14,7 +13,6 @@ import io.annulus.spi.ring.AgreedValues;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 
@@ -86,24 +84,10 @@ public final class Quorums {
         return (double) without / LOOKS;
     }
 
-    /** Stand-ins may take the writes of a sloppy keyspace. Consensus needs a majority of each set of owners, whatever R and W are. */
+    /** Assumes enough stand-ins for the writes of a sloppy keyspace. */
     static boolean isReachable(Replicas replicas, KeyspaceSettings keyspace, Owners members) {
-        if (keyspace.mode() == KeyspaceMode.LINEARIZABLE) {
-            return count(replicas.read(), members::counts) >= replicas.read().majority()
-                    && replicas.write().stream()
-                            .allMatch(owners ->
-                                    count(owners, node -> !members.down().contains(node)) >= owners.majority());
-        }
-        return count(replicas.read(), members::counts) >= replicas.read().reads()
-                && (keyspace.sloppy()
-                        || replicas.write().stream()
-                                .allMatch(owners ->
-                                        count(owners, node -> !members.down().contains(node)) >= owners.writes()));
-    }
-
-    private static long count(ReplicaSet owners, Predicate<NodeId> counts) {
-        return owners.list().owners().stream()
-                .filter(owner -> counts.test(owner.node()))
-                .count();
+        return QuorumMargin.ofReads(replicas, keyspace, members::counts) >= 0
+                && QuorumMargin.ofWrites(replicas, keyspace, members.down()::contains, node -> false, Long.MAX_VALUE)
+                        >= 0;
     }
 }

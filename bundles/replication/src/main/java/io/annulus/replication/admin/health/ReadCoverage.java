@@ -5,17 +5,19 @@ import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.admin.Problem;
 import io.annulus.api.admin.Problem.Impact;
 import io.annulus.api.cluster.NodeId;
-import io.annulus.api.ring.ReplicaSet;
+import io.annulus.api.ring.Replicas;
 import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.RingState;
 import io.annulus.api.ring.Token;
 import io.annulus.spi.health.LossAdvice;
 import io.annulus.spi.health.Owners;
+import io.annulus.spi.health.QuorumMargin;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Finds keys whose default reads fail because too few of their owners are up and admitted. Any thread.
@@ -96,24 +98,20 @@ final class ReadCoverage {
     private static Loss loss(Facts facts, KeyspaceSettings keyspace) {
         int bits = Math.max(1, Math.min(MAX_SAMPLE_BITS, facts.ring().arcBits()));
         int samples = 1 << bits;
+        Predicate<NodeId> isAdmitted = node -> !facts.notAdmitted().contains(node);
+        Predicate<NodeId> isUsable = isAdmitted.and(node -> !facts.down().contains(node));
         double withoutQuorum = 0;
         double withoutAdmittedQuorum = 0;
         double withoutOwner = 0;
         for (long sample = 0; sample < samples; sample++) {
-            ReplicaSet set = facts.ring()
-                    .replicas(new Token(sample << (Long.SIZE - bits), 0), keyspace)
-                    .read();
-            int admitted = 0;
-            int usable = 0;
-            for (RingMember owner : set.list().owners()) {
-                if (!facts.notAdmitted().contains(owner.node())) {
-                    admitted++;
-                    usable += facts.down().contains(owner.node()) ? 0 : 1;
-                }
-            }
-            withoutQuorum += usable < set.reads() ? 1 : 0;
-            withoutAdmittedQuorum += admitted < set.reads() ? 1 : 0;
-            withoutOwner += usable == 0 ? 1 : 0;
+            Replicas replicas = facts.ring().replicas(new Token(sample << (Long.SIZE - bits), 0), keyspace);
+            withoutQuorum += QuorumMargin.ofReads(replicas, keyspace, isUsable) < 0 ? 1 : 0;
+            withoutAdmittedQuorum += QuorumMargin.ofReads(replicas, keyspace, isAdmitted) < 0 ? 1 : 0;
+            withoutOwner += replicas.read().list().owners().stream()
+                            .map(RingMember::node)
+                            .noneMatch(isUsable)
+                    ? 1
+                    : 0;
         }
         return new Loss(
                 keyspace.name(), withoutQuorum / samples, withoutAdmittedQuorum / samples, withoutOwner / samples);

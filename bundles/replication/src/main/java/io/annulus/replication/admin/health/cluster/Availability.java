@@ -3,12 +3,11 @@ package io.annulus.replication.admin.health.cluster;
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.cluster.NodeId;
 import io.annulus.api.ring.KeyspaceQuorum;
-import io.annulus.api.ring.ReplicaSet;
 import io.annulus.api.ring.Replicas;
 import io.annulus.api.ring.Ring;
-import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.Token;
 import io.annulus.spi.health.ProblemText;
+import io.annulus.spi.health.QuorumMargin;
 import io.annulus.spi.ring.RingKeyspaces;
 import java.util.DoubleSummaryStatistics;
 import java.util.HashMap;
@@ -133,18 +132,16 @@ final class Availability {
         int bits = Math.max(1, facts.ring().finestArcBits());
         double part = 1.0 / (1L << bits);
         long writable = facts.ring().members().stream()
-                .filter(member -> member.weight() > 0 && serves(member, withoutWrites))
+                .filter(member -> member.weight() > 0 && serves(member.node(), withoutWrites))
                 .count();
         Loss all = new Loss(0, 0, 0, Long.MAX_VALUE);
         for (long arc = 0; arc < 1L << bits; arc++) {
             Replicas replicas = facts.ring().replicas(new Token(arc << (Long.SIZE - bits), 0), keyspace);
-            ReplicaSet readers = replicas.read();
-            long reads =
-                    serving(readers, withoutReads) - (keyspace.linearizable() ? readers.majority() : readers.reads());
-            long writes = keyspace.linearizable() ? reads : Long.MAX_VALUE;
-            for (ReplicaSet writers : replicas.write()) {
-                writes = Math.min(writes, spareWriters(writers, keyspace, withoutWrites, writable));
-            }
+            long reads = QuorumMargin.ofReads(replicas, keyspace, node -> serves(node, withoutReads));
+            long writes = Math.min(
+                    keyspace.linearizable() ? reads : Long.MAX_VALUE,
+                    QuorumMargin.ofWrites(
+                            replicas, keyspace, facts.down()::contains, withoutWrites::contains, writable));
             long spare = Math.min(reads, writes);
             all = new Loss(
                     all.reads() + (reads < 0 ? part : 0),
@@ -155,27 +152,7 @@ final class Availability {
         return all;
     }
 
-    /** A stand-in takes the place of an owner that is down, but not of one that refuses. */
-    private long spareWriters(
-            ReplicaSet set, KeyspaceSettings keyspace, Set<NodeId> withoutWrites, long writableMembers) {
-        long owners = serving(set, withoutWrites);
-        if (keyspace.linearizable()) {
-            return owners - set.majority();
-        }
-        long down = set.list().owners().stream()
-                .filter(owner -> facts.down().contains(owner.node()))
-                .count();
-        long standIns = keyspace.sloppy() ? Math.min(down, Math.max(0, writableMembers - owners)) : 0;
-        return owners + standIns - set.writes();
-    }
-
-    private long serving(ReplicaSet set, Set<NodeId> refusing) {
-        return set.list().owners().stream()
-                .filter(owner -> serves(owner, refusing))
-                .count();
-    }
-
-    private boolean serves(RingMember member, Set<NodeId> refusing) {
-        return !facts.down().contains(member.node()) && !refusing.contains(member.node());
+    private boolean serves(NodeId node, Set<NodeId> refusing) {
+        return !facts.down().contains(node) && !refusing.contains(node);
     }
 }
