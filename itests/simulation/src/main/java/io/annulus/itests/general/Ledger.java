@@ -451,15 +451,15 @@ final class Ledger {
         }
         Set<Write> visited = new HashSet<>();
         RankErrors errors = new RankErrors(stage);
-        for (Deque<Write> open = new ArrayDeque<>(
-                        stage.ranks.after(write, isCurrentOnly, errors).toList());
-                !open.isEmpty(); ) {
-            Write later = open.pop();
-            if (mayBeApplied(later) && visited.add(later)) {
+        Predicate<Write> isNew = later -> !visited.contains(later) && mayBeApplied(later);
+        for (Deque<Write> open = new ArrayDeque<>(List.of(write)); !open.isEmpty(); ) {
+            for (Write later : stage.ranks.after(open.pop(), isNew, isCurrentOnly, errors)) {
                 if (leavesNoValue(later) || later.isIn(shown)) {
                     return true;
                 }
-                stage.ranks.after(later, isCurrentOnly, errors).forEach(open::add);
+                if (visited.add(later)) {
+                    open.add(later);
+                }
             }
         }
         return false;

@@ -6,6 +6,7 @@ import io.annulus.spi.ring.FeatureLevel;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -65,13 +66,15 @@ record Ranks(Stage stage) {
      *
      * @param isCurrentOnly whether the read leaves out the values that were passed over
      */
-    Stream<Write> after(Write write, boolean isCurrentOnly, RankErrors errors) {
+    List<Write> after(Write write, Predicate<Write> isWanted, boolean isCurrentOnly, RankErrors errors) {
         boolean mayBeHidden = mayBeHidden(write, isCurrentOnly);
         return Stream.concat(
-                write.successors.stream(),
-                overwritesBeside(write)
-                        .filter(overwrite -> mayReplace(overwrite, write, errors)
-                                || mayBeHidden && mayOutrank(overwrite, write, errors)));
+                        write.successors.stream().filter(isWanted),
+                        overwritesBeside(write)
+                                .filter(isWanted)
+                                .filter(overwrite -> mayReplace(overwrite, write, errors)
+                                        || mayBeHidden && mayOutrank(overwrite, write, errors)))
+                .toList();
     }
 
     /** An import overwrites as a client does, so a wrong clock can raise its rank above that of a later write. That write is only passed over. */
