@@ -43,7 +43,7 @@ record EngineFigures(
                 disk(tables),
                 new StorageFigures.Memory(
                         memory.get(),
-                        cache.bytes(),
+                        cache.heapBytes(),
                         tables.values().stream()
                                 .mapToLong(TableFigures::indexBytes)
                                 .sum()),

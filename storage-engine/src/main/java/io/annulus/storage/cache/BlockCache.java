@@ -36,8 +36,9 @@ public final class BlockCache {
      * @param misses blocks and records that were read from a file for a lookup
      * @param evictions what made room for others
      * @param bytes that it holds now
+     * @param heapBytes that it has allocated, including the space of blocks whose files are gone
      */
-    public record Figures(long hits, long misses, long evictions, long bytes) {}
+    public record Figures(long hits, long misses, long evictions, long bytes, long heapBytes) {}
 
     /** An empty cache; 0 bytes keep nothing. */
     public BlockCache(long bytes) {
@@ -53,11 +54,13 @@ public final class BlockCache {
     public Figures figures() {
         long evictions = 0;
         long bytes = 0;
+        long heapBytes = 0;
         for (CacheShard shard : shards) {
             evictions += shard.evictions();
             bytes += shard.bytes();
+            heapBytes += shard.heapBytes();
         }
-        return new Figures(hits.sum(), misses.sum(), evictions, bytes);
+        return new Figures(hits.sum(), misses.sum(), evictions, bytes, heapBytes);
     }
 
     /** Slots of a file for so many contents, which are numbered from 0 on. */

@@ -76,6 +76,9 @@ final class CacheShard {
     /** Written under the lock, read by status. */
     private volatile long bytes;
 
+    /** Written under the lock, read by status. */
+    private volatile long heapBytes;
+
     CacheShard(long capacity) {
         long wanted = Math.max(LEAST_SLAB_BYTES, Math.min(SLAB_BYTES, capacity / WANTED_SLABS));
         slabBytes = (int) Math.min(wanted, capacity / LEAST_SLABS);
@@ -117,8 +120,8 @@ final class CacheShard {
         try {
             Cached<?> cached = find(slots, key, slots.hash(key));
             if (cached != null) {
-                entries.remove(cached);
                 cached.slab().queue().drop(cached);
+                entries.remove(cached);
                 bytes = small.liveBytes() + main.liveBytes();
             }
         } finally {
@@ -133,6 +136,16 @@ final class CacheShard {
     /** Bytes of contents. */
     long bytes() {
         return bytes;
+    }
+
+    /** Bytes of slabs, which are never given back. */
+    long heapBytes() {
+        return heapBytes;
+    }
+
+    private Slab newSlab() {
+        heapBytes += slabBytes;
+        return new Slab(slabBytes);
     }
 
     private <T extends Content<T>> void add(Slots<T> slots, long key, T content) {
@@ -152,7 +165,7 @@ final class CacheShard {
     private Slab emptySlab() {
         // The last one is for blocks that move.
         if (free.isEmpty() && madeSlabs < mostSlabs - 1) {
-            free.add(new Slab(slabBytes));
+            free.add(newSlab());
             madeSlabs++;
         }
         for (int round = 0; free.isEmpty(); round++) {
@@ -189,7 +202,7 @@ final class CacheShard {
     /** To the end of the main queue; what comes from one slab fits another. */
     private void move(Cached<?> cached, int uses) {
         if (!main.hasRoom(cached.content().size())) {
-            main.goOnIn(spare == null ? new Slab(slabBytes) : spare);
+            main.goOnIn(spare == null ? newSlab() : spare);
             spare = null;
         }
         entries.replace(cached, cached.copyTo(main, uses));

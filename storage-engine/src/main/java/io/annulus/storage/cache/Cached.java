@@ -8,13 +8,15 @@ final class Cached<T extends Content<T>> {
     private final Slots<T> slots;
     private final long key;
     private final Slab slab;
-    private final T content;
 
     /** The next entry in its bucket of the {@link SlotTable}. Written under the shard's lock, read by lookups. */
     private volatile Cached<?> next;
 
-    /** Set under the shard's lock before the bytes can be overwritten, read by lookups after they have read the bytes. */
-    private volatile boolean isInvalid;
+    /**
+     * Set to null under the shard's lock before the bytes can be overwritten, and checked by lookups after they have read the bytes. A slab keeps
+     * its invalid entries, which must not keep their tables on the heap.
+     */
+    private volatile T content;
 
     /** Written by all readers without order: a use that is lost does no harm. */
     private byte uses;
@@ -48,11 +50,11 @@ final class Cached<T extends Content<T>> {
 
     /** Whether it has not been evicted, moved or dropped. */
     boolean isCurrent() {
-        return !isInvalid;
+        return content != null;
     }
 
     void invalidate() {
-        isInvalid = true;
+        content = null;
     }
 
     /** Copies it to the end of a queue, which has room, and returns the copy. */
@@ -67,7 +69,7 @@ final class Cached<T extends Content<T>> {
         return slab;
     }
 
-    /** Valid while the entry is current. */
+    /** Null unless the entry is current. */
     T content() {
         return content;
     }

@@ -41,10 +41,14 @@ public final class Slots<T extends Content<T>> {
      */
     public <A> Optional<A> use(long key, Function<? super T, A> use) {
         for (Cached<?> cached = at(key); cached != null; cached = at(key)) {
+            T content = type.cast(cached.content());
+            if (content == null) {
+                continue;
+            }
             A result = null;
             RuntimeException failure = null;
             try {
-                result = use.apply(type.cast(cached.content()));
+                result = use.apply(content);
             } catch (RuntimeException e) {
                 failure = e;
             }

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.storage.testkit.Seed;
+import java.lang.ref.WeakReference;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -39,6 +40,45 @@ class BlockCacheTest {
         byte[] copy() {
             return Arrays.copyOfRange(array, from, from + size);
         }
+    }
+
+    /** Like a block, it refers to its table. */
+    private record OfTable(Object table) implements Content<OfTable> {
+
+        @Override
+        public int size() {
+            return 100;
+        }
+
+        @Override
+        public OfTable copiedTo(byte[] target, int at) {
+            return this;
+        }
+    }
+
+    @Test
+    void aClearedFileIsNotKeptOnTheHeap() {
+        Slots<OfTable> slots = cache.slots(1, OfTable.class, 1);
+        Object table = new Object();
+        WeakReference<Object> weak = new WeakReference<>(table);
+        slots.put(0, new OfTable(table));
+        table = null;
+        System.gc();
+        assertFalse(weak.refersTo(null));
+        slots.clear();
+        System.gc();
+        assertTrue(weak.refersTo(null));
+    }
+
+    @Test
+    void theSlabsOfAClearedFileStillCountAsMemory() {
+        Slots<Bytes> slots = cache.slots(1, Bytes.class, 100);
+        assertEquals(0, cache.figures().heapBytes());
+        for (int i = 0; i < 100; i++) {
+            put(slots, i, 1000);
+        }
+        slots.clear();
+        assertTrue(cache.figures().heapBytes() >= 100 * 1000, cache.figures()::toString);
     }
 
     @Test

@@ -150,7 +150,7 @@ class SSTableTest extends SSTableFixture {
     void walksLeaveTheCacheAsItWas() throws IOException {
         SSTable table = SSTable.open(directory, write(1, entries(100, 100)), blocks);
         walk(table);
-        assertEquals(new BlockCache.Figures(0, 0, 0, 0), blocks.cache().figures());
+        assertEquals(new BlockCache.Figures(0, 0, 0, 0, 0), blocks.cache().figures());
     }
 
     @Test
