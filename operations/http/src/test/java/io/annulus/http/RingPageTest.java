@@ -35,6 +35,7 @@ class RingPageTest {
 
     private static final Path PICTURES = Path.of("target");
     private static final String LONG_NAME = "a-keyspace-with-a-name-that-is-as-long-as-a-name-may-ever-be";
+    private static final String LONG_NODE_NAME = "annulus-production-eu-central-with-a-very-long-name-of-a-pod-";
     private static final String IS_STALE = "document.body.classList.contains('stale')";
 
     private static Browser browser;
@@ -232,6 +233,27 @@ class RingPageTest {
                     + ".every(cell => cell.getBoundingClientRect().right <= " + width + ")");
         }
         browser.awaitText("#backups", "The directory /var/backups is full.");
+    }
+
+    @Test
+    void longNamesOfNodesStayDistinctAndInsideThePicture() throws IOException, InterruptedException {
+        for (int nodes : List.of(5, 40)) {
+            node.nodes = nodes;
+            server.frame =
+                    Optional.of(PageState.of(FakeScene.scene(node)).replaceAll("\\bn(\\d+)\\b", LONG_NODE_NAME + "$1"));
+            awaitNodes(nodes);
+            for (int width : List.of(1_280, 390)) {
+                browser.narrow(width, 1_800);
+                browser.photograph(PICTURES.resolve("ring-page-names-" + nodes + "-" + width + ".png"));
+                browser.check("document.documentElement.scrollWidth <= " + width);
+                browser.check("(labels => labels.length > 1 && new Set(labels).size === labels.length)"
+                        + "([...document.querySelectorAll('#ring .label')].map(label => label.firstChild.data))");
+                browser.check(
+                        "(ring => [...document.querySelectorAll('#ring .label')].map(label => label.getBoundingClientRect())"
+                                + ".every(box => box.left >= ring.left && box.right <= ring.right))"
+                                + "(document.getElementById('ring').getBoundingClientRect())");
+            }
+        }
     }
 
     @Test
