@@ -3,8 +3,8 @@ package io.annulus.api;
 /**
  * The load of client operations on a node. Counts begin at the node's start.
  *
- * @param operations operations in flight
- * @param limit the current limit on operations in flight; it falls when latency rises
+ * @param operations operations that run or wait
+ * @param limit how many may run; during an overload it falls, and further ones are rejected
  * @param bytes the size of their keys, values and contexts
  * @param refused operations rejected, none of which was applied
  * @param reads reads started, and puts forwarded to an owner

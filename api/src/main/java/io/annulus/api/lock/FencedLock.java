@@ -2,8 +2,10 @@ package io.annulus.api.lock;
 
 import io.annulus.api.AnnulusException;
 import io.annulus.api.Lease;
+import io.annulus.api.OverloadedException;
 import io.annulus.api.Receipt;
 import io.annulus.api.UnavailableException;
+import io.annulus.internal.task.QueuedCall;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -182,6 +184,12 @@ public final class FencedLock implements Lock {
                 }
                 lease.ifPresent(Lease::release);
             } catch (TimeoutException e) {
+                if (QueuedCall.lacksRoom(asked)) {
+                    throw new OverloadedException(
+                            "Lock '" + name
+                                    + "' was not acquired in time, because the node is busy with other locks. Retry later.",
+                            Receipt.none(0));
+                }
                 if (leftNanos >= Math.min(SILENCE_NANOS, timeoutNanos)) {
                     throw silence(Math.min(leftNanos, timeoutNanos));
                 }

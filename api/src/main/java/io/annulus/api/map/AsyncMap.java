@@ -181,6 +181,22 @@ public final class AsyncMap<K, V> {
         return new AsyncMap<>(keyspace.withExpiry(expiry), convert, read, write);
     }
 
+    AsyncMap<K, V> withTimeoutMillis(int millis) {
+        return new AsyncMap<>(keyspace, convert, read.withTimeoutMillis(millis), write.withTimeoutMillis(millis));
+    }
+
+    int readTimeoutMillis() {
+        return orDefault(read.timeoutMillis());
+    }
+
+    int writeTimeoutMillis() {
+        return orDefault(write.timeoutMillis());
+    }
+
+    private int orDefault(int timeoutMillis) {
+        return timeoutMillis == 0 ? keyspace.settings().timeoutMillis() : timeoutMillis;
+    }
+
     /** Equal values may have different bytes, as JSON with another order of fields has. */
     private CompletionStage<Outcome<Boolean>> replace(byte[] key, Expected condition, V expected, byte[] value) {
         return keyspace.compareAndSet(key, condition, Optional.of(value), write)

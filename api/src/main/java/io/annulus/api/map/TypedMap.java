@@ -16,13 +16,16 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /**
  * A keyspace as a map: a put stores or overwrites, and a get returns the most recent value. Its calls block, and throw {@link io.annulus.api.AnnulusException} or
- * what a codec or function throws; {@link #async} has the same without blocking. Keys and values are never null. Immutable; any thread may call.
+ * what a codec or function throws; {@link #async} has the same without blocking. On a busy node they wait for room within their timeout.
+ * Keys and values are never null. Immutable; any thread may call.
  *
  * @param <K> the type of the keys
  * @param <V> the type of the values
@@ -75,22 +78,22 @@ public final class TypedMap<K, V> {
 
     /** The key's value, or empty if it has none. */
     public Optional<V> get(K key) {
-        return Blocking.await(async.get(key)).value();
+        return read(map -> map.get(key)).value();
     }
 
     /** When the key expires. Empty if it has no value, or never expires. */
     public Optional<Instant> expiryOf(K key) {
-        return Blocking.await(async.expiryOf(key)).value();
+        return read(map -> map.expiryOf(key)).value();
     }
 
     /** Stores or overwrites a value. */
     public Receipt put(K key, V value) {
-        return Blocking.await(async.put(key, value));
+        return write(map -> map.put(key, value));
     }
 
     /** Removes a key, whether or not it has a value. */
     public Receipt remove(K key) {
-        return Blocking.await(async.remove(key));
+        return write(map -> map.remove(key));
     }
 
     /** The keys that have a value. It throws the first failure; {@link AsyncMap#getAll} has an outcome for each key. */
@@ -111,7 +114,7 @@ public final class TypedMap<K, V> {
      * and keeps the key's expiry unless the map has a TTL or an expiry. The function may be called again; see {@link Keyspace#update}.
      */
     public Optional<V> compute(K key, UnaryOperator<Optional<V>> function) {
-        return Blocking.await(async.compute(key, function)).value();
+        return write(map -> map.compute(key, function)).value();
     }
 
     /**
@@ -120,18 +123,19 @@ public final class TypedMap<K, V> {
      * @return the key's value if it had one, or empty if this one was stored
      */
     public Optional<V> putIfAbsent(K key, V value) {
-        return Blocking.await(async.putIfAbsent(key, value)).value();
+        return write(map -> map.putIfAbsent(key, value)).value();
     }
 
     /** Stores a value if the key's value equals the expected one, and returns whether it did. It needs a linearizable keyspace. */
     public boolean replace(K key, V expected, V value) {
-        return Blocking.await(async.replace(key, expected, value)).value();
+        return write(map -> map.replace(key, expected, value)).value();
     }
 
     /** Visits all entries in no meaningful order; see {@link Keyspace#iterate}. */
     public void forEach(BiConsumer<? super K, ? super V> action) {
         for (Optional<Cursor> next = Optional.of(Cursor.start()); next.isPresent(); ) {
-            Chunk<Map.Entry<K, V>> page = Blocking.await(async.iterate(next.get()));
+            Cursor cursor = next.get();
+            Chunk<Map.Entry<K, V>> page = read(map -> map.iterate(cursor));
             page.items().forEach(entry -> action.accept(entry.getKey(), entry.getValue()));
             next = page.next();
         }
@@ -140,5 +144,15 @@ public final class TypedMap<K, V> {
     /** Calls a listener with the key's value now and after changes; see {@link Keyspace#watch}. */
     public Subscription watch(K key, Consumer<Optional<V>> listener) {
         return async.watch(key, listener);
+    }
+
+    private <T> T read(Function<AsyncMap<K, V>, CompletionStage<T>> call) {
+        return Blocking.awaitRoom(
+                call.apply(async), async::readTimeoutMillis, left -> call.apply(async.withTimeoutMillis(left)));
+    }
+
+    private <T> T write(Function<AsyncMap<K, V>, CompletionStage<T>> call) {
+        return Blocking.awaitRoom(
+                call.apply(async), async::writeTimeoutMillis, left -> call.apply(async.withTimeoutMillis(left)));
     }
 }

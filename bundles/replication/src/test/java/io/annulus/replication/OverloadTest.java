@@ -150,15 +150,15 @@ final class OverloadTest {
         Keyspace other = host.replication.newHandle(host.keyspace(), new Client("com.acme.other", "1.0.0", 7));
         List<CompletionStage<WriteResult>> greedy = new ArrayList<>();
         for (int i = 0; i < 20; i++) {
-            greedy.add(host.keyspace().put(bytes("key" + i), bytes("a")));
+            greedy.add(host.keyspace().put(bytes("key" + i), new byte[1 << 20]));
         }
         List<CompletionStage<WriteResult>> modest = new ArrayList<>();
         for (int i = 0; i < 5; i++) {
-            modest.add(other.put(bytes("other" + i), bytes("a")));
+            modest.add(other.put(bytes("other" + i), new byte[1 << 20]));
         }
         modest.forEach(cluster::await);
-        greedy.subList(0, 10).forEach(cluster::await);
-        greedy.subList(10, 20).forEach(put -> cluster.failure(OverloadedException.class, put));
+        greedy.subList(0, 15).forEach(cluster::await);
+        greedy.subList(15, 20).forEach(put -> cluster.failure(OverloadedException.class, put));
         cluster.settle();
     }
 

@@ -274,7 +274,7 @@ final class PutTest {
     }
 
     @Test
-    void operationsBeyondTheLimitAreRefused() {
+    void operationsBeyondTheLimitWait() {
         ReplicationConfig two = Cluster.config(new LoadConfig(2, 8 << 20, 50, 5), 1 << 20, 0, 1 << 20, 1 << 20);
         Cluster cluster = new Cluster(1, 3, Cluster.settings(KeyspaceMode.CAUSAL), two);
         Host coordinator = cluster.owner(KEY, 0);
@@ -282,11 +282,11 @@ final class PutTest {
         for (int i = 0; i < 3; i++) {
             stages.add(coordinator.keyspace().put(bytes("key" + i), bytes("a")));
         }
-        assertEquals(
-                Effect.NOT_APPLIED,
-                cluster.failure(OverloadedException.class, stages.get(2)).effect());
-        cluster.await(stages.get(0));
-        cluster.await(stages.get(1));
+        cluster.owner(KEY, 1).node.pause(Duration.ofMillis(200));
+        cluster.owner(KEY, 2).node.pause(Duration.ofMillis(200));
+        cluster.runMillis(100);
+        assertTrue(cluster.held(coordinator, bytes("key2")).isEmpty());
+        stages.forEach(cluster::await);
         cluster.await(coordinator.keyspace().put(bytes("key3"), bytes("a")));
         cluster.settle();
     }

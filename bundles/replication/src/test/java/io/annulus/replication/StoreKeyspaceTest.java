@@ -285,10 +285,11 @@ final class StoreKeyspaceTest {
     }
 
     @Test
-    void fullQueueOfTheLoopIsOverload() {
+    void aFullQueueOfTheLoopRefusesCommandsButNoAdmittedCall() {
         Host host = cluster.owner(KEY, 0);
         host.node.loop().limitOutsideTasks(0);
-        cluster.failure(OverloadedException.class, keyspace.get(KEY));
+        cluster.failure(OverloadedException.class, host.replication.annulus().opinions(100));
+        cluster.await(keyspace.get(KEY));
         cluster.settle();
     }
 

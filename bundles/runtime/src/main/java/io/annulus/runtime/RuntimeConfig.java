@@ -6,7 +6,7 @@ import io.annulus.support.config.keys.NodeKeys;
 /**
  * Limits of the runtime.
  *
- * @param queueCapacity most tasks of outside callers that wait for the loop, 2 to 2^20; rounded up to a power of two
+ * @param queueCapacity most tasks of outside callers that wait for the loop, 2 to 2^20, not counting admitted ones
  * @param callbackThreads threads on which stages of consumers complete, 1 to 64
  * @param clockDriftLimitMillis how far another node's timestamp may lie ahead, clocks may differ, and the wall clock may jump,
  *     0 to a day

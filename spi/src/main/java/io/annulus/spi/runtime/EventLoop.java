@@ -20,6 +20,11 @@ public interface EventLoop {
      */
     boolean tryExecute(Runnable task);
 
+    /** As {@link #tryExecute} and in the same order, but a full queue does not refuse it, because another limit bounds the number of such tasks. */
+    default boolean tryExecuteAdmitted(Runnable task) {
+        return tryExecute(task);
+    }
+
     /**
      * Queues the completion of work that the loop itself began, from any thread; never refused while the loop runs, since
      * the number of such tasks is bounded by the work that was admitted. Ignored after the loop has stopped.

@@ -59,6 +59,14 @@ public final class SimulatedLoop implements EventLoop {
     }
 
     @Override
+    public boolean tryExecuteAdmitted(Runnable task) {
+        if (running) {
+            world.queue().add(0, Event.Place.LOOP, this, "outside task", task);
+        }
+        return running;
+    }
+
+    @Override
     public void execute(Runnable task) {
         Objects.requireNonNull(task, "task");
         if (running) {

@@ -16,13 +16,13 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import org.jctools.queues.MpscArrayQueue;
 import org.jctools.queues.MpscUnboundedArrayQueue;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,7 +50,7 @@ public final class NodeLoop implements EventLoop, AutoCloseable {
      */
     private static final int CALLER_BATCH = 32;
 
-    private static final int COMPLETIONS_CHUNK = 1024;
+    private static final int QUEUE_CHUNK = 1024;
     private static final int REPORTS_PER_PERIOD = 10;
     private static final long REPORT_PERIOD_NANOS = TimeUnit.SECONDS.toNanos(10);
     private static final long STOP_LIMIT_MILLIS = 5_000;
@@ -59,8 +59,11 @@ public final class NodeLoop implements EventLoop, AutoCloseable {
     private final TimeSource time;
     private final Thread thread = Threads.daemon("kv-loop", this::run);
     private final LoopMonitor monitor = new LoopMonitor(thread);
-    private final Queue<Runnable> completions = new MpscUnboundedArrayQueue<>(COMPLETIONS_CHUNK);
-    private final MpscArrayQueue<Runnable> outside;
+    private final Queue<Runnable> completions = new MpscUnboundedArrayQueue<>(QUEUE_CHUNK);
+    private final Queue<Runnable> outside = new MpscUnboundedArrayQueue<>(QUEUE_CHUNK);
+    private final int capacity;
+    /** One permit for each further outside task that no other limit has admitted. */
+    private final Semaphore places;
     /** Bounded by the steps that the jobs run at a time. */
     private final Queue<Runnable> slices = new ArrayDeque<>();
 
@@ -84,11 +87,12 @@ public final class NodeLoop implements EventLoop, AutoCloseable {
     /**
      * A loop that was not started.
      *
-     * @param queueCapacity most tasks of outside callers that wait; rounded up to a power of two
+     * @param queueCapacity most tasks of outside callers that wait, not counting admitted ones
      */
     public NodeLoop(TimeSource time, int queueCapacity) {
         this.time = Objects.requireNonNull(time, "time");
-        outside = new MpscArrayQueue<>(queueCapacity);
+        capacity = queueCapacity;
+        places = new Semaphore(queueCapacity);
         long now = time.nanos();
         timers = new TimerWheel(now);
         background = new Budget(time::nanos);
@@ -108,10 +112,23 @@ public final class NodeLoop implements EventLoop, AutoCloseable {
     @Override
     public boolean tryExecute(Runnable task) {
         Objects.requireNonNull(task, "task");
-        if (stopped || !outside.offer(task)) {
+        if (!places.tryAcquire()) {
             refused.increment();
             return false;
         }
+        return tryExecuteAdmitted(() -> {
+            places.release();
+            task.run();
+        });
+    }
+
+    @Override
+    public boolean tryExecuteAdmitted(Runnable task) {
+        if (stopped) {
+            refused.increment();
+            return false;
+        }
+        outside.add(task);
         wake();
         return true;
     }
@@ -183,7 +200,7 @@ public final class NodeLoop implements EventLoop, AutoCloseable {
 
     /** The queue of outside callers; on the loop. */
     Stage stage() {
-        return new Stage("loop.tasks", "tasks", outside.size(), outside.capacity(), done, refused.sum());
+        return new Stage("loop.tasks", "tasks", outside.size(), capacity, done, refused.sum());
     }
 
     /** The error that stopped the loop; null while it runs and after a close. */

@@ -102,7 +102,7 @@ public enum Ingredient {
     GREATEST_TTL(Kind.ACTION, 2, LAST_WRITE_WINS, LINEARIZABLE, EXPIRY),
     /** In the end the first ring becomes disposable, and its nodes are replaced, killed and scaled during faults. */
     REDEPLOY(Kind.FEATURE, 5),
-    /** To the end of the run, all background work is held to at most a quarter of its guaranteed rates. */
+    /** To the end of the run, all background work is held to at most a quarter of its guaranteed rates. In half of the seeds, calls queue too. */
     FULL_LOAD(Kind.FEATURE, 20),
     /** Clients that use the causal keyspace as a map, without options. */
     DEFAULT_CALLS(Kind.FEATURE, 35, CAUSAL),

@@ -80,6 +80,10 @@ final class Settings implements Seams {
             // At the lower rate, the hints of one ballast take eight minutes.
             keys.put("hint.bytes.per.second", stage.plan.has(Ingredient.FILLING_DISKS) ? "16384" : "1024");
         }
+        if (stage.plan.has(Ingredient.FULL_LOAD)
+                && new SimulatedRandom(stage.plan.seed()).fork("queues").nextInt(2) == 0) {
+            keys.put("max.in.flight", "8");
+        }
         keys.put("sync.seconds", stage.oneIn(10) ? "20" : "0");
     }
 

@@ -3,6 +3,7 @@ package io.annulus.replication.consensus.lease;
 import io.annulus.api.Lease;
 import io.annulus.api.Leases;
 import io.annulus.api.LimitExceededException;
+import io.annulus.api.OverloadedException;
 import io.annulus.api.Receipt;
 import io.annulus.api.StoreClosedException;
 import io.annulus.api.UnavailableException;
@@ -11,6 +12,7 @@ import io.annulus.replication.node.client.StoreStage;
 import io.annulus.replication.node.context.Failures;
 import io.annulus.replication.node.context.InFlightOperation;
 import io.annulus.replication.node.context.NodeContext;
+import io.annulus.replication.node.context.WindowTurn;
 import io.annulus.spi.runtime.Cancellable;
 import io.annulus.spi.runtime.Completion;
 import io.annulus.spi.text.EscapedLog;
@@ -42,6 +44,7 @@ final class Acquisition extends InFlightOperation {
     private int briefMillis;
     private boolean isHeldBack;
     private boolean hasPlace;
+    private Optional<WindowTurn> turn = Optional.empty();
     private Cancellable timer = () -> {};
     private Cancellable faults = () -> {};
 
@@ -68,12 +71,39 @@ final class Acquisition extends InFlightOperation {
         faults = node.loop()
                 .onFault(fault -> stage.deliverFailure(new StoreClosedException(
                         "The node's event loop has stopped or is stuck. Use another node.", Receipt.none(0))));
+        awaitTurn();
+    }
 
+    /** Thousands of first attempts at once would all time out. Renewals and releases never wait. */
+    private void awaitTurn() {
+        long timeoutNanos = TimeUnit.MILLISECONDS.toNanos(key.registers().timeoutMillis());
+        long now = node.now();
+        stage.lacksRoom(true);
+        turn = Optional.of(new WindowTurn(node, key.access().acquisitions(), 0, timeoutNanos, this::attempt));
+        turn.get().take(now + Math.max(timeoutNanos / 2, deadlineNanos - now));
+    }
+
+    private void attempt() {
+        if (!goesOn()) {
+            return;
+        }
+        if (turn.get().hasEnded()) {
+            fail(new OverloadedException(
+                    "Lease '" + key.name()
+                            + "' was not acquired in time, because the node is busy with other leases. Retry later.",
+                    Receipt.none(0)));
+            return;
+        }
+        stage.lacksRoom(false);
         if (key.leases().isLikelyFree(key, claim)) {
             take(Stored.FREE);
         } else {
             look();
         }
+    }
+
+    private void endTurn() {
+        turn.ifPresent(own -> own.end(true));
     }
 
     @Override
@@ -164,6 +194,9 @@ final class Acquisition extends InFlightOperation {
         key.watch().ifPresent(watch -> watch.hindered(obstacle.why()));
         if (obstacle.isBrief() && node.now() - deadlineNanos < GRACE_NANOS) {
             briefMillis = Math.min(MOST_BRIEF_MILLIS, briefMillis + 1 + briefMillis / 4);
+            if (briefMillis == MOST_BRIEF_MILLIS) {
+                endTurn();
+            }
             timer = node.after(briefMillis, () -> take(seen));
         } else if (obstacle.kind() == Obstacle.Kind.VOTERS) {
             fail(new UnavailableException(obstacle.why() + " The lease was not acquired.", Receipt.none(0)));
@@ -224,6 +257,7 @@ final class Acquisition extends InFlightOperation {
     }
 
     private boolean lookAgain(long pauseNanos) {
+        endTurn();
         long leftNanos = deadlineNanos - node.now();
         if (leftNanos > 0 && !node.isClosed()) {
             timer = node.loop().schedule(Math.min(Math.min(pauseNanos, mostPauseNanos), leftNanos), this::look);
@@ -241,6 +275,7 @@ final class Acquisition extends InFlightOperation {
             hasPlace = false;
             key.leases().places().release();
         }
+        endTurn();
         faults.cancel();
         node.inFlight().ended(this);
     }

@@ -14,6 +14,9 @@ public interface KeyRegisters {
      */
     record Decided(KeyValue seen, OptionalLong applied, Optional<KeyValue> written) {}
 
+    /** The timeout of each request. */
+    int timeoutMillis();
+
     void read(byte[] key, Completion<Decided> done);
 
     /** Writes or deletes a key if it has this version, which is 0 for an absent one. */

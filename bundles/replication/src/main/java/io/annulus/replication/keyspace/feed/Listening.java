@@ -63,7 +63,7 @@ abstract class Listening extends InFlightOperation implements Subscription {
                             + " watches and feeds. Close some, or follow one change feed instead of watching many keys.",
                     Receipt.none(0));
         }
-        if (!node.loop().tryExecute(() -> {
+        if (!node.loop().tryExecuteAdmitted(() -> {
             node.inFlight().begin(this);
             step();
         })) {

@@ -47,11 +47,12 @@ public final class Notifications implements Subscriptions {
     /** Without syncs there are no atomic reads, so a session keeps the watch from going back, until a crash undoes what it saw. */
     @Override
     public Subscription watch(byte[] key, KeyListener listener) {
+        Caller reader = caller.with(caller.access().ofWatches(), false);
         AtomicReference<Session> session = new AtomicReference<>(Session.begin());
         Supplier<CompletionStage<ReadResult>> read = () -> isSynced()
-                ? keys.protocol().getUnmerged(caller, key, ReadOptions.atomic())
+                ? keys.protocol().getUnmerged(reader, key, ReadOptions.atomic())
                 : keys.protocol()
-                        .getUnmerged(caller, key, ReadOptions.quorum().withSession(session.get()))
+                        .getUnmerged(reader, key, ReadOptions.quorum().withSession(session.get()))
                         .whenComplete((result, failure) -> {
                             if (failure instanceof GuaranteeNotMetException) {
                                 session.set(Session.begin());

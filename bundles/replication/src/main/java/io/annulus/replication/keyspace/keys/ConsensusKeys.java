@@ -205,7 +205,7 @@ public record ConsensusKeys(NodeContext node, StoredKeys stored, WriteIds writeI
             int timeoutMillis,
             Function<KeyOutcome, T> result) {
         Deadline deadline = new Deadline(node.now(), caller.orDefault(timeoutMillis));
-        long bytes = command.writes() ? command.bytes() : caller.withAnswer(command.bytes());
+        long bytes = command.bytes();
         return caller.submit(operation, command.writeId(), bytes, timeoutMillis, stage, (state, leftMillis, done) -> {
             refuseLease(command.key(), command.value());
             boolean needsValue = caller.awaitsRestore();

@@ -32,6 +32,11 @@ final class LeaseRegisters implements KeyRegisters {
     }
 
     @Override
+    public int timeoutMillis() {
+        return deadlines.get().timeoutMillis();
+    }
+
+    @Override
     public void read(byte[] key, Completion<Decided> done) {
         submit(KeyCommand.read(key, Optional.empty()), deadlines.get(), done);
     }

@@ -124,8 +124,8 @@ public record QuorumKeys(
             IntConsumer read = left -> reads.get(narrowed(state, firstOwners), command, beginNanos, left, found);
             SessionMigration.whenArrived(node, state, command.options().session(), leftMillis, done, read);
         };
-        long bytes = caller.withAnswer(command.key().length);
-        return caller.submit(Operation.GET, Optional.empty(), bytes, command.timeoutMillis(), stage, body);
+        return caller.submit(
+                Operation.GET, Optional.empty(), command.key().length, command.timeoutMillis(), stage, body);
     }
 
     @Override

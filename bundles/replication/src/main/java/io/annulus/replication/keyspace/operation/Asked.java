@@ -18,7 +18,7 @@ import java.util.Optional;
  */
 public record Asked(String keyspace, Operation operation, Optional<WriteId> writeId, boolean compound) {
 
-    private boolean onlyReads() {
+    boolean onlyReads() {
         return operation == Operation.GET || operation == Operation.ENDPOINTS;
     }
 
@@ -27,7 +27,7 @@ public record Asked(String keyspace, Operation operation, Optional<WriteId> writ
         return !compound && operation == Operation.GET;
     }
 
-    /** Whether it changes one key, and therefore needs a {@link WindowTurn}. */
+    /** Whether it changes one key, and therefore needs a place in the window of writes. */
     boolean isWrite() {
         return !compound && mayWrite();
     }

@@ -127,13 +127,6 @@ public record Caller(
         return stage;
     }
 
-    /** The memory to reserve for a read. The estimate comes from all consumers, so it alone must not exceed this one's limit. */
-    public long withAnswer(long requestBytes) {
-        long bytes = requestBytes + operations.answerBytes(access);
-        long most = access.mostBytes();
-        return most == 0 ? bytes : Math.max(requestBytes, Math.min(bytes, most));
-    }
-
     /** Counts a consumer's read toward the hot keys. */
     public void countRead(byte[] key) {
         operations.samples().count(settings().name(), key, 1, 0);

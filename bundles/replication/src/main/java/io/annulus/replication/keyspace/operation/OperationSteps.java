@@ -4,6 +4,7 @@ import io.annulus.api.AnnulusException;
 import io.annulus.api.Operation;
 import io.annulus.replication.node.context.Failures;
 import io.annulus.replication.node.context.NodeContext;
+import io.annulus.replication.node.context.WindowTurn;
 import io.annulus.spi.runtime.Completion;
 import java.util.Optional;
 import java.util.function.BiConsumer;

@@ -10,6 +10,7 @@ import io.annulus.api.Receipt;
 import io.annulus.api.Sibling;
 import io.annulus.api.StoreClosedException;
 import io.annulus.api.TimedRead;
+import io.annulus.api.UnavailableException;
 import io.annulus.api.WriteFate;
 import io.annulus.api.WriteResult;
 import io.annulus.api.cluster.NodeId;
@@ -19,6 +20,7 @@ import io.annulus.replication.node.client.StoreStage;
 import io.annulus.replication.node.context.Failures;
 import io.annulus.replication.node.context.KeyspaceState;
 import io.annulus.replication.node.context.NodeContext;
+import io.annulus.replication.node.context.WindowTurn;
 import io.annulus.replication.node.load.Admission;
 import io.annulus.replication.node.load.OperationTimes;
 import io.annulus.replication.node.load.Window;
@@ -83,11 +85,6 @@ public final class Operations {
         return samples;
     }
 
-    /** The memory to reserve for the result of a read. */
-    public long answerBytes(Access access) {
-        return access.mostBytes() == 0 ? access.reads().reservedBytes() : admission.answerBytes();
-    }
-
     /** Counts a read that was answered on its caller's thread. */
     public void readLocally(String keyspace, Access access, long tookNanos, ReadResult result) {
         access.readLocally(tookNanos, Task.valueBytes(result));
@@ -99,16 +96,16 @@ public final class Operations {
     void succeeded(String keyspace, Operation kind, long tookNanos, int timeoutMillis) {
         timesOf(keyspace).succeeded(kind, tookNanos);
         node.failingCalls().succeeded(keyspace);
-        admission.ended(node.now(), tookNanos, timeoutMillis * 1_000_000L);
+        admission.ended(node.now(), tookNanos, 0, timeoutMillis * 1_000_000L);
         readForIds();
     }
 
     /** Counts the refusal of an admitted operation that could not start in time. Event loop only. */
     OverloadedException tooBusy(Access access, long queuedMillis, int timeoutMillis) {
-        access.countRefusal();
+        access.expired();
         return new OverloadedException(
                 "The operation was queued for " + queuedMillis + " ms of its timeout of " + timeoutMillis
-                        + " ms, and the node is too busy to start it. It was not applied; retry later.",
+                        + " ms, and the node is too busy to serve it in time. It was not applied; retry later.",
                 Receipt.none(0),
                 admission.retryAfterMillis());
     }
@@ -140,11 +137,12 @@ public final class Operations {
         }
         if (refusal.isPresent()) {
             node.failingCalls().failed(asked.keyspace(), refusal.get());
+            stage.lacksRoom(refusal.get() instanceof OverloadedException);
             stage.completeExceptionally(refusal.get());
             return;
         }
         unanswered.add(task);
-        if (!node.loop().tryExecute(task)) {
+        if (!node.loop().tryExecuteAdmitted(task)) {
             unanswered.remove(task);
             access.leave(bytes);
             AnnulusException notQueued = Failures.notQueued(node.loop(), admission.retryAfterMillis());
@@ -177,7 +175,11 @@ public final class Operations {
         private boolean ended;
 
         private boolean isStarted;
+        private Optional<WindowTurn> place = Optional.empty();
         private Optional<WindowTurn> turn = Optional.empty();
+
+        /** How long it waited for the loop and for its places. */
+        private long queuedNanos;
 
         Task(Asked asked, Access access, long bytes, int timeoutMillis, StoreStage<T> stage, Body<T> body) {
             this.asked = asked;
@@ -199,15 +201,38 @@ public final class Operations {
                 node.loop().background().noteClients(now, now - beginNanos, 1);
             }
             access.begin(this);
+            place = Optional.of(new WindowTurn(node, access.running(asked.onlyReads()), 0, timeoutNanos(), this::pace));
+            place.get().take(patienceNanos());
+        }
+
+        private void pace() {
             Optional<Window> window = asked.isWrite()
                     ? Optional.of(access.window())
                     : access.reads().window().filter(any -> asked.isRead());
-            if (window.isPresent()) {
-                turn = Optional.of(new WindowTurn(node, window.get(), bytes, timeoutMillis * 1_000_000L, this::start));
-                turn.get().take(latestNanos());
+            if (window.isPresent() && !hasWaitedInVain()) {
+                turn = Optional.of(new WindowTurn(node, window.get(), bytes, timeoutNanos(), this::dequeue));
+                turn.get().take(patienceNanos());
             } else {
-                start();
+                dequeue();
             }
+        }
+
+        private void dequeue() {
+            queuedNanos = node.now() - beginNanos;
+            start();
+        }
+
+        private boolean hasWaitedInVain() {
+            return place.get().hasEnded() || turn.isPresent() && turn.get().hasEnded();
+        }
+
+        private long timeoutNanos() {
+            return timeoutMillis * 1_000_000L;
+        }
+
+        /** Until when it waits for its places. */
+        private long patienceNanos() {
+            return beginNanos + (asked.mayWrite() ? timeoutNanos() / 2 : timeoutNanos() / 5 * 4);
         }
 
         /** A write that starts with little time left would likely end with an unknown outcome. */
@@ -228,7 +253,7 @@ public final class Operations {
                 onFailure(Failures.notServed(node, asked.keyspace()));
             } else if (asked.mayWrite() && node.keyspaces().isReplicaOnly(asked.keyspace())) {
                 onFailure(Failures.withoutSettings(asked.keyspace()));
-            } else if (now - latestNanos() >= 0 || access.sheds(now - beginNanos)) {
+            } else if (now - latestNanos() >= 0 || hasWaitedInVain()) {
                 onFailure(tooBusy(access, timeoutMillis - leftMillis, timeoutMillis));
             } else {
                 isStarted = true;
@@ -250,9 +275,7 @@ public final class Operations {
             if (ended) {
                 return;
             }
-            ended = true;
-            turn.ifPresent(own -> own.end(isStarted));
-            access.leave(bytes);
+            end();
             long now = node.now();
             access.times().succeeded(asked.operation(), now - beginNanos);
             if (asked.isRead()) {
@@ -274,14 +297,15 @@ public final class Operations {
         }
 
         @Override
-        public void onFailure(Throwable cause) {
+        public void onFailure(Throwable failure) {
             if (ended) {
                 return;
             }
-            ended = true;
-            turn.ifPresent(own -> own.end(isStarted));
-            access.leave(bytes);
+            end();
             long now = node.now();
+            Throwable cause = hasLostItsTimeInQueues(failure, now)
+                    ? tooBusy(access, queuedNanos / 1_000_000, timeoutMillis)
+                    : failure;
             access.times().failed(asked.operation(), now - beginNanos, cause);
             if (!asked.compound()) {
                 timesOf(asked.keyspace()).failed(asked.operation(), now - beginNanos, cause);
@@ -294,6 +318,20 @@ public final class Operations {
                 stage.deliverFailure(node.knownCauses().explain(cause));
             }
             access.ended(this);
+        }
+
+        private void end() {
+            ended = true;
+            turn.ifPresent(own -> own.end(isStarted));
+            place.ifPresent(own -> own.end(isStarted));
+            access.leave(bytes);
+        }
+
+        /** Its error would blame the owners. */
+        private boolean hasLostItsTimeInQueues(Throwable failure, long now) {
+            return queuedNanos > timeoutNanos() / 2
+                    && failure instanceof UnavailableException
+                    && hasTimedOutOnLiveOwners(failure, now);
         }
 
         private void countFailure(Throwable cause) {
@@ -345,8 +383,7 @@ public final class Operations {
         }
 
         private void measure(long now) {
-
-            admission.ended(now, now - beginNanos, timeoutMillis * 1_000_000L);
+            admission.ended(now, now - beginNanos, queuedNanos, timeoutNanos());
         }
     }
 }

@@ -41,7 +41,10 @@ public final class Access {
     private final Callbacks callbacks;
     private final boolean isOfRestore;
     private final OperationTimes times = new OperationTimes();
+    private final Window runningReads;
+    private final Window runningWrites;
     private final Window window;
+    private final Window acquisitions;
     private final BatchedWrites batchedWrites = new BatchedWrites();
 
     private final LargeReads reads;
@@ -71,6 +74,9 @@ public final class Access {
     /** Written by whoever closes it, read by any thread. */
     private volatile boolean closed;
 
+    /** Guarded by this. */
+    private Optional<Access> watches = Optional.empty();
+
     /** What was known some moments ago. */
     private record Measured(double perSecond, long written, long read) {}
 
@@ -92,6 +98,9 @@ public final class Access {
         this.sinceMillis = clients.runtime().time().wallMillis();
         this.measuredNanos = clients.runtime().time().nanos();
         this.window = Window.ofWrites(measuredNanos, clients.admission()::windowBytes);
+        this.runningReads = Window.of(clients.admission()::windowOperations);
+        this.runningWrites = Window.of(clients.admission()::windowOperations);
+        this.acquisitions = Window.ofWrites(measuredNanos, () -> Long.MAX_VALUE);
         this.reads = new LargeReads(clients.admission());
     }
 
@@ -217,22 +226,34 @@ public final class Access {
         }
     }
 
-    /** Whether an operation that has waited for so long without a start should be rejected. */
-    public boolean sheds(long waitedNanos) {
-        return share.sheds(waitedNanos);
+    /** An admitted operation is rejected, because it could not start in time. */
+    public void expired() {
+        share.expired();
     }
 
-    /** An admitted operation is rejected without a start. */
-    public void countRefusal() {
-        share.countRefusal();
+    /** The access for the reads that the node makes for this client's watches, so that those do not delay its calls. Any thread. */
+    public synchronized Access ofWatches() {
+        if (watches.isEmpty()) {
+            watches = Optional.of(clients.own(keyspace, callbacks, false));
+        }
+        return watches.get();
     }
 
-    /** Any thread. */
+    /** Limits its operations that run at a time. Reads have their own, because the function of an update may read. */
+    public Window running(boolean onlyReads) {
+        return onlyReads ? runningReads : runningWrites;
+    }
+
+    /** Limits its attempts to acquire a lease that run at a time. */
+    public Window acquisitions() {
+        return acquisitions;
+    }
+
     public LargeReads reads() {
         return reads;
     }
 
-    /** Limits its writes that run at a time. */
+    /** Limits its writes that are sent at a time. */
     public Window window() {
         return window;
     }
@@ -324,10 +345,9 @@ public final class Access {
         Admission admission = clients.admission();
         return new OverloadedException(
                 "The node is overloaded, with " + admission.operations() + " operations and " + admission.bytes()
-                        + " bytes in flight. It now admits " + admission.limit()
-                        + " operations (at most max.in.flight) and "
-                        + admission.mostBytes() + " bytes (max.in.flight.bytes in annulus.replication.cfg)."
-                        + " The operation was not applied; retry later.",
+                        + " bytes queued or running. It holds up to " + admission.mostBytes()
+                        + " bytes (max.in.flight.bytes in annulus.replication.cfg), and fewer while calls keep"
+                        + " coming faster than it can serve them. The operation was not applied; retry later.",
                 Receipt.none(0),
                 admission.retryAfterMillis());
     }

@@ -4,6 +4,7 @@ import io.annulus.api.Client;
 import io.annulus.api.ClientFigures;
 import io.annulus.api.ClientLimits;
 import io.annulus.replication.node.load.Admission;
+import io.annulus.spi.health.Callbacks;
 import io.annulus.spi.metadata.RestoreMark;
 import io.annulus.spi.runtime.Cancellable;
 import io.annulus.spi.runtime.NodeRuntime;
@@ -87,14 +88,11 @@ public final class Clients {
      * @param consumer on whose threads its stages complete
      */
     public Access own(String keyspace, String consumer) {
-        return new Access(
-                this,
-                NODE,
-                keyspace,
-                admission.newShare(),
-                newAllowance(),
-                runtime.callbacksOf(consumer),
-                consumer.equals(RestoreMark.CONSUMER));
+        return own(keyspace, runtime.callbacksOf(consumer), consumer.equals(RestoreMark.CONSUMER));
+    }
+
+    Access own(String keyspace, Callbacks callbacks, boolean isOfRestore) {
+        return new Access(this, NODE, keyspace, admission.newShare(), newAllowance(), callbacks, isOfRestore);
     }
 
     /** Whether the calls of all bundles, or of the application where there are none, are refused because of their callbacks. */

@@ -1,5 +1,6 @@
 package io.annulus.replication.node.client;
 
+import io.annulus.internal.task.QueuedCall;
 import io.annulus.internal.task.Waits;
 import io.annulus.spi.health.Callbacks;
 import java.util.concurrent.CompletableFuture;
@@ -20,7 +21,7 @@ import java.util.function.Function;
  *
  * @param <T> what it yields
  */
-public final class StoreStage<T> extends CompletableFuture<T> {
+public final class StoreStage<T> extends CompletableFuture<T> implements QueuedCall {
 
     private static final long LOOK_NANOS = 100_000_000L;
 
@@ -32,6 +33,9 @@ public final class StoreStage<T> extends CompletableFuture<T> {
     /** Completes this stage; set when the outcome is queued, read by waiting threads. */
     private volatile Runnable delivery;
 
+    /** Written by the caller's thread or the event loop, read by waiting threads. */
+    private volatile boolean lacksRoom;
+
     public StoreStage(Callbacks callbacks) {
         this.callbacks = callbacks;
         this.source = this;
@@ -40,6 +44,15 @@ public final class StoreStage<T> extends CompletableFuture<T> {
     private StoreStage(StoreStage<?> parent) {
         this.callbacks = parent.callbacks;
         this.source = parent.source;
+    }
+
+    @Override
+    public boolean lacksRoom() {
+        return source.lacksRoom;
+    }
+
+    public void lacksRoom(boolean isLacking) {
+        source.lacksRoom = isLacking;
     }
 
     @Override

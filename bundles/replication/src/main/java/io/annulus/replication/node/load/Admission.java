@@ -6,9 +6,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * Lets operations in, bounded by their number and bytes; the number falls during an {@link Overload}. Consumers share the room: whoever has
- * less than an equal part of it under way is let in although it is full, so that a greedy one cannot keep others out. All of them
- * together hold at most twice the bounds. Any thread: a refusal costs the event loop nothing.
+ * Admits operations, bounded by their memory, and during an {@link Overload} by their number too. They then wait in {@link Window}s until they can
+ * start. Consumers share the room: one with less than an equal part of it is admitted although it is full, so that a greedy one cannot keep others
+ * out. All of them together hold at most twice the bounds. Any thread: a refusal costs the event loop nothing.
  */
 public final class Admission {
 
@@ -17,10 +17,14 @@ public final class Admission {
 
     private static final long BYTES = (1L << COUNT_SHIFT) - 1;
 
+    /** What an operation counts beside its key, value and context. Its objects take about twice that, as a write's value does. */
+    private static final int OPERATION_BYTES = 256;
+
     private static final int WEIGHT = 16;
 
     private static final long MAX_RETRY_MILLIS = 10_000;
 
+    private final int mostOperations;
     private final long mostBytes;
     private final long windowBytes;
     private final Overload overload;
@@ -38,12 +42,13 @@ public final class Admission {
     /**
      * A bound.
      *
-     * @param mostOperations what the limit may rise to
+     * @param mostOperations how many may run at a time
      * @param mostBytes bytes of keys, values and contexts
      * @param queueBytes what the smallest queue on the way to a replica's disk holds
      */
     public Admission(NodeRuntime runtime, int mostOperations, long mostBytes, long queueBytes) {
         this.windowBytes = queueBytes / 3;
+        this.mostOperations = mostOperations;
         this.mostBytes = mostBytes;
         this.overload = new Overload(runtime.loop(), runtime.time(), mostOperations);
     }
@@ -77,6 +82,16 @@ public final class Admission {
             return false;
         }
 
+        /** As {@link #enter}, for an operation that starts at once. */
+        public boolean enterWithoutWait(long bytes) {
+            if (operations() < mostOperations) {
+                return enter(bytes);
+            }
+            overload.rejected();
+            countRefusal();
+            return false;
+        }
+
         /** Adds to the bytes of admitted operations, or takes back what was added. */
         public void resize(long bytes) {
             own.addAndGet(bytes);
@@ -94,7 +109,13 @@ public final class Admission {
             countRefusal();
         }
 
-        public void countRefusal() {
+        /** An admitted operation could not start in time. */
+        public void expired() {
+            overload.rejected();
+            countRefusal();
+        }
+
+        private void countRefusal() {
             turnedAway.increment();
             refused.increment();
         }
@@ -108,14 +129,9 @@ public final class Admission {
             }
         }
 
-        /** Whether one of its operations that has not started should be rejected, because an overload has begun; on the event loop. */
-        public boolean sheds(long waitedNanos) {
-            return overload.sheds(waitedNanos, operations());
-        }
-
-        /** As {@link Admission#ended}. */
+        /** As {@link Admission#ended}, for an operation that did not wait. */
         public void ended(long nowNanos, long tookNanos, long givenNanos) {
-            Admission.this.ended(nowNanos, tookNanos, givenNanos);
+            Admission.this.ended(nowNanos, tookNanos, 0, givenNanos);
         }
 
         /** Operations that it has under way. */
@@ -135,8 +151,10 @@ public final class Admission {
 
         private boolean fits(long taken, int parts) {
             long operations = (taken >>> COUNT_SHIFT) * parts;
-            // A lone operation always fits: otherwise very large answers would keep every later read out.
-            return operations <= overload.limit() && (operations == 1 || (taken & BYTES) * parts <= mostBytes);
+            // A lone operation fits at any size.
+            return operations == 1
+                    || overload.admits(operations)
+                            && (taken & BYTES) * parts + operations * OPERATION_BYTES <= mostBytes;
         }
     }
 
@@ -153,10 +171,11 @@ public final class Admission {
      * An operation has ended, as asked or because there was too much to do; on the event loop.
      *
      * @param tookNanos since its caller handed it over
+     * @param queuedNanos the part of that before its start
      * @param givenNanos its deadline
      */
-    public void ended(long nowNanos, long tookNanos, long givenNanos) {
-        overload.ended(nowNanos, tookNanos, givenNanos, operations());
+    public void ended(long nowNanos, long tookNanos, long queuedNanos, long givenNanos) {
+        overload.ended(nowNanos, tookNanos, queuedNanos, givenNanos, operations());
         meanNanos += (tookNanos - meanNanos) / WEIGHT;
     }
 
@@ -168,6 +187,11 @@ public final class Admission {
     /** The bytes of the writes that one consumer may have started, and likewise of the answers that it waits for. */
     public long windowBytes() {
         return windowBytes / Math.max(1, busy.get() / 2);
+    }
+
+    /** How many reads one consumer may have started, and likewise writes. */
+    public int windowOperations() {
+        return Math.max(Math.min(ConcurrencyLimit.LEAST, mostOperations), mostOperations / Math.max(1, busy.get()));
     }
 
     public long mostBytes() {
@@ -199,7 +223,7 @@ public final class Admission {
         return used.get() & BYTES;
     }
 
-    /** How many operations are let in at present. */
+    /** How many operations may run, and during an overload how many are admitted. */
     public int limit() {
         return overload.limit();
     }

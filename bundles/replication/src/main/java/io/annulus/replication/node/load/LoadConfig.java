@@ -7,8 +7,8 @@ import io.annulus.support.config.keys.ReplicationKeys;
 /**
  * Settings against overload and slow replicas.
  *
- * @param maxInFlight operations that one node coordinates at a time, when they are quick; more are refused
- * @param maxInFlightBytes what their keys, values and contexts may take
+ * @param maxInFlight reads that one node coordinates at a time, and likewise writes; more wait
+ * @param maxInFlightBytes the memory of those that run or wait
  * @param hedgeMillis after how long a read asks one more replica, whatever is left of the budget
  * @param hedgePercent extra requests for a hundred reads that ask one more replica earlier
  */

@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Distinguishes overload from a long queue that a program has chosen. A node is overloaded once it keeps rejecting operations at its configured limits,
- * or they keep coming close to their timeouts. Only then does it limit its queue by delay. Owned by the event loop, unless a method says otherwise.
+ * Distinguishes overload from a long queue that a program has chosen. A node is overloaded once it keeps rejecting operations for lack of memory
+ * or time, or started ones keep coming close to their timeouts. Only then does it limit its queue by delay. Owned by the event loop, unless a method says otherwise.
  */
 final class Overload {
     private static final long LOOK_NANOS = 25_000_000;
@@ -47,6 +47,9 @@ final class Overload {
     /** Written on the event loop, read by any thread. */
     private volatile int limit;
 
+    /** Written on the event loop, read by any thread. */
+    private volatile boolean isLimiting;
+
     Overload(EventLoop loop, TimeSource time, int most) {
         this.loop = loop;
         this.time = time;
@@ -66,16 +69,16 @@ final class Overload {
         }
     }
 
-    /** Whether operations that were admitted earlier, and have waited for so long, should make way for the lower limit. */
-    boolean sheds(long waitedNanos, int underway) {
-        return adaptive.isPresent() && waitedNanos > LOOK_NANOS && underway > 2 * limit;
+    /** Whether so many operations may wait or run. Any thread. */
+    boolean admits(long operations) {
+        return !isLimiting || operations <= limit;
     }
 
-    void ended(long nowNanos, long tookNanos, long givenNanos, int underway) {
+    void ended(long nowNanos, long tookNanos, long queuedNanos, long givenNanos, int underway) {
         if (adaptive.isPresent()) {
             adaptive.get().ended(nowNanos, tookNanos, givenNanos, underway);
             limit = adaptive.get().get();
-        } else if (staysCritical(nowNanos, (double) tookNanos / givenNanos)) {
+        } else if (staysCritical(nowNanos, (double) (tookNanos - queuedNanos) / givenNanos)) {
             begin();
         }
         if (!isWatching && (hasRejected || adaptive.isPresent())) {
@@ -101,6 +104,7 @@ final class Overload {
     private void begin() {
         adaptive = Optional.of(new ConcurrencyLimit(TUNING, most, time.nanos()));
         limit = adaptive.get().get();
+        isLimiting = true;
         criticalSinceNanos = OptionalLong.empty();
         calmLooks = 0;
     }
@@ -112,6 +116,7 @@ final class Overload {
         if (calmLooks >= (adaptive.isPresent() ? CALM_LOOKS : 1) || looks >= termLooks) {
             termLooks = looks >= termLooks ? Math.min(MOST_TERM_LOOKS, 2 * termLooks) : FIRST_TERM_LOOKS;
             adaptive = Optional.empty();
+            isLimiting = false;
             limit = most;
             isWatching = false;
             return;

@@ -43,7 +43,7 @@ public final class Window {
         return new Window(adaptive::get, mostBytes, Optional.of(adaptive));
     }
 
-    static Window of(IntSupplier limit) {
+    public static Window of(IntSupplier limit) {
         return new Window(limit, () -> Long.MAX_VALUE, Optional.empty());
     }
 

@@ -94,7 +94,7 @@ final class CoordinateHandler {
                     WriteOutcome.UNAVAILABLE,
                     "Node " + node.self() + " has no keyspace '" + request.keyspace()
                             + "'. The write was not applied. Configure the keyspace on every node.");
-        } else if (!peers.enter(bytesOf(request))) {
+        } else if (!peers.enterWithoutWait(bytesOf(request))) {
             refuse(
                     from,
                     request,

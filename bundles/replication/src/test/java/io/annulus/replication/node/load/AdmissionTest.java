@@ -10,6 +10,8 @@ import org.junit.jupiter.api.Test;
 
 final class AdmissionTest {
 
+    private static final int ROOM_FOR_100 = 100 * 257;
+
     private final SimulatedNode node = new SimulatedWorld(1).addNodes(1).get(0);
 
     private static int fill(Admission.Share share, long bytes) {
@@ -23,7 +25,7 @@ final class AdmissionTest {
     @Test
     void theWindowsOfAllConsumersFitIntoTheConfiguredQueue() {
         for (long queueBytes : new long[] {3 << 10, 3 << 28}) {
-            Admission admission = new Admission(node, 100, 1_000, queueBytes);
+            Admission admission = new Admission(node, 100, ROOM_FOR_100, queueBytes);
             for (int consumers = 1; consumers <= 50; consumers++) {
                 admission.newShare().enter(1);
                 long all = consumers * admission.windowBytes();
@@ -33,21 +35,28 @@ final class AdmissionTest {
     }
 
     @Test
-    void operationsAreBoundedByNumberAndByBytes() {
-        Admission admission = new Admission(node, 100, 1_000, 3_000);
+    void operationsAreBoundedByTheirMemory() {
+        Admission admission = new Admission(node, 10, ROOM_FOR_100, 3_000);
         Admission.Share share = admission.newShare();
         assertEquals(100, fill(share, 1));
         share.leave(1);
         assertTrue(share.enter(1));
-        assertEquals(2, admission.refused() + 1);
+        assertEquals(1, admission.refused());
         assertEquals(100, admission.operations());
         assertEquals(100, admission.bytes());
-        assertEquals(9, fill(new Admission(node, 100, 1_000, 3_000).newShare(), 110));
+        assertEquals(20, fill(new Admission(node, 10, ROOM_FOR_100, 3_000).newShare(), 1_000));
+    }
+
+    @Test
+    void operationsThatCannotWaitAreBoundedByTheirNumber() {
+        Admission.Share share = new Admission(node, 1, ROOM_FOR_100, 3_000).newShare();
+        assertTrue(share.enterWithoutWait(1));
+        assertFalse(share.enterWithoutWait(1));
     }
 
     @Test
     void aGreedyConsumerDoesNotKeepOthersOut() {
-        Admission admission = new Admission(node, 100, 1_000_000, 3_000);
+        Admission admission = new Admission(node, 100, ROOM_FOR_100, 3_000);
         Admission.Share greedy = admission.newShare();
         Admission.Share modest = admission.newShare();
         assertEquals(100, fill(greedy, 1));
@@ -61,7 +70,7 @@ final class AdmissionTest {
 
     @Test
     void aLimitThatNobodySharesIsForOne() {
-        Admission admission = new Admission(node, 100, 1_000_000, 3_000);
+        Admission admission = new Admission(node, 100, ROOM_FOR_100, 3_000);
         Admission.Share gone = admission.newShare();
         assertTrue(gone.enter(1));
         gone.leave(1);

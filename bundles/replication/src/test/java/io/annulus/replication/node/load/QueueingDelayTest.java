@@ -20,10 +20,11 @@ class QueueingDelayTest {
     private static final long MILLI = 1_000_000;
     private static final int CAPACITY = 10;
     private static final int MOST = 4_096;
+    private static final int ROOM = 15_000;
 
     private final SimulatedWorld world = new SimulatedWorld(1);
     private final SimulatedNode node = world.addNodes(1).get(0);
-    private final Admission admission = new Admission(node, MOST, 1 << 30, 3_000);
+    private final Admission admission = new Admission(node, MOST, ROOM * 257, 3_000);
     private final Admission.Share share = admission.newShare();
     private final Deque<Long> queue = new ArrayDeque<>();
     private final LongSummaryStatistics served = new LongSummaryStatistics();
@@ -35,7 +36,7 @@ class QueueingDelayTest {
     @CsvSource({"2, 1", "5, 1", "2, 60"})
     void anOverloadedNodeServesItsCapacityWithShortQueues(int times, int distanceMillis) {
         distanceNanos = distanceMillis * MILLI;
-        run(3_000, () -> times * CAPACITY);
+        run(9_000, () -> times * CAPACITY);
         isMeasuring = true;
         run(20_000, () -> times * CAPACITY);
 
@@ -45,7 +46,8 @@ class QueueingDelayTest {
 
     @Test
     void aProgramWithinTheLimitIsNeverRejected() {
-        run(10_000, () -> MOST - queue.size());
+        timeoutNanos = 10_000 * MILLI;
+        run(10_000, () -> ROOM - queue.size());
 
         assertEquals(0, admission.refused());
     }
@@ -64,7 +66,7 @@ class QueueingDelayTest {
 
     @Test
     void aBurstLosesOnlyWhatExceedsTheLimit() {
-        run(1, () -> MOST + 100);
+        run(1, () -> ROOM + 100);
         run(1_000, () -> 1);
 
         assertEquals(100, admission.refused());
@@ -72,7 +74,7 @@ class QueueingDelayTest {
 
     @Test
     void theLimitReturnsOnANodeThatFallsIdle() {
-        run(2_000, () -> 2 * CAPACITY);
+        run(6_000, () -> 2 * CAPACITY);
         assertTrue(admission.limit() < 500);
 
         run(150, () -> 0);
@@ -81,7 +83,7 @@ class QueueingDelayTest {
 
     @Test
     void retriesDoNotProlongAnOverloadForEver() {
-        run(2_000, () -> 2 * CAPACITY);
+        run(6_000, () -> 2 * CAPACITY);
         run(30_000, () -> Math.min(50, 1_000 - queue.size()));
 
         assertEquals(MOST, admission.limit());
@@ -112,7 +114,7 @@ class QueueingDelayTest {
         for (int i = 0; i < CAPACITY && !queue.isEmpty() && now - queue.element() >= distanceNanos; i++) {
             long tookNanos = now - queue.remove();
             share.leave(1);
-            admission.ended(now, tookNanos, timeoutNanos);
+            admission.ended(now, tookNanos, 0, timeoutNanos);
             if (isMeasuring) {
                 served.accept(tookNanos);
             }

@@ -70,7 +70,7 @@ public final class NodeKeys {
             "loop.queue.capacity",
             Types.ints(Unit.COUNT, 2, 1 << 20),
             "8192",
-            "Maximum number of requests that wait for the event loop. Further requests are rejected.");
+            "Maximum number of commands and lease requests that wait for the event loop. Further ones are rejected.");
 
     public static final Setting<Integer> CALLBACK_THREADS = FILE.declare(
             "callback.threads",

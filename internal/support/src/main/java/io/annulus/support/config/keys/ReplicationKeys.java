@@ -19,15 +19,14 @@ public final class ReplicationKeys {
             "max.in.flight",
             Types.ints(Unit.COUNT, 1, 1_000_000),
             "4096",
-            "Maximum number of requests that this node coordinates at a time. The limit shrinks when "
-                    + "requests get slow. Further requests are rejected.");
+            "Maximum number of reads that this node coordinates at a time, and likewise of writes. Further ones wait.");
 
     public static final Setting<Optional<Long>> MAX_IN_FLIGHT_BYTES = FILE.declare(
             "max.in.flight.bytes",
             Types.autoOr(Types.longs(Unit.BYTES, 8 << 20, 1L << 38)),
             "auto",
-            "Maximum size of the keys, values and contexts of the requests in flight. Further requests "
-                    + "are rejected. auto derives it from the heap size.");
+            "Memory for the requests that run or wait. Each counts its key, value and context, and 256 bytes. "
+                    + "Further requests are rejected. auto derives it from the heap size.");
 
     public static final Setting<Integer> HEDGE_PERCENT = FILE.declare(
             "hedge.percent",

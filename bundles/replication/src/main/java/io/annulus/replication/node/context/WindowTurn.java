@@ -1,13 +1,11 @@
-package io.annulus.replication.keyspace.operation;
+package io.annulus.replication.node.context;
 
-import io.annulus.replication.node.context.InFlightOperation;
-import io.annulus.replication.node.context.NodeContext;
 import io.annulus.replication.node.load.Window;
 import io.annulus.spi.runtime.Cancellable;
 import io.annulus.support.loop.MachineState;
 
 /** The place of one operation in a {@link Window}, from the wait to its end. Owned by the event loop. */
-final class WindowTurn extends InFlightOperation {
+public final class WindowTurn extends InFlightOperation {
 
     private enum State implements MachineState<State> {
         /** The operation waits for a place, or has not asked for one. */
@@ -36,7 +34,7 @@ final class WindowTurn extends InFlightOperation {
     private long enteredNanos;
 
     /** @param operation starts the operation, or rejects it if its time has passed or the node is closed */
-    WindowTurn(NodeContext node, Window window, long bytes, long timeoutNanos, Runnable operation) {
+    public WindowTurn(NodeContext node, Window window, long bytes, long timeoutNanos, Runnable operation) {
         this.node = node;
         this.window = window;
         this.bytes = bytes;
@@ -49,7 +47,7 @@ final class WindowTurn extends InFlightOperation {
      *
      * @param latestNanos from when on the operation rejects itself; it is then run without a place
      */
-    void take(long latestNanos) {
+    public void take(long latestNanos) {
         if (window.tryEnter(bytes)) {
             enteredNanos = node.now();
             state = state.to(State.STARTED);
@@ -69,8 +67,13 @@ final class WindowTurn extends InFlightOperation {
         }
     }
 
+    /** Whether it has no place and wants none. If that holds when the operation is run, it has waited in vain. */
+    public boolean hasEnded() {
+        return state == State.ENDED;
+    }
+
     /** @param hasRun whether its duration says something about the load */
-    void end(boolean hasRun) {
+    public void end(boolean hasRun) {
         State before = state;
         state = state.to(State.ENDED);
         stopWaiting();

@@ -1,0 +1,116 @@
+package io.annulus.replication;
+
+import static io.annulus.replication.Cluster.bytes;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.annulus.api.Keyspace;
+import io.annulus.api.KeyspaceMode;
+import io.annulus.api.OverloadedException;
+import io.annulus.api.ReadOptions;
+import io.annulus.api.ReadResult;
+import io.annulus.api.WriteResult;
+import io.annulus.replication.node.load.LoadConfig;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** More calls at once than a node runs at a time. */
+final class BurstTest {
+
+    private static final byte[] KEY = bytes("key");
+    private static final int RUNNING = 100;
+
+    private final Cluster cluster = new Cluster(
+            1,
+            3,
+            Cluster.settings(KeyspaceMode.LAST_WRITE_WINS),
+            Cluster.config(new LoadConfig(RUNNING, 8 << 20, 50, 5), 10 << 20, 0, 1 << 20, 1 << 20));
+    private final Host host = cluster.owner(KEY, 0);
+    private final Keyspace keyspace = host.keyspace();
+
+    @Test
+    void aBurstBeyondTheLimitAndTheLoopsQueueIsServed() {
+        calls(10_000, i -> keyspace.put(key(i), bytes("a"))).forEach(cluster::await);
+        calls(10_000, i -> keyspace.get(key(i)))
+                .forEach(get -> assertEquals(1, cluster.await(get).values().size()));
+
+        assertEquals(0, host.replication.annulus().status().load().refused());
+    }
+
+    @Test
+    void queuedPutsAndUpdatesOfAKeyKeepTheirOrder() {
+        List<CompletionStage<?>> writes = new ArrayList<>(calls(5 * RUNNING, i -> keyspace.put(key(i), bytes("a"))));
+        for (int i = 0; i < RUNNING; i++) {
+            writes.add(keyspace.put(key(i), bytes("b")));
+            writes.add(keyspace.update(key(i), values -> Optional.of(bytes(Cluster.text(values.get(0)) + "c"))));
+        }
+        writes.forEach(cluster::await);
+
+        calls(RUNNING, i -> keyspace.get(key(i)))
+                .forEach(get -> assertEquals(
+                        "bc", Cluster.text(cluster.await(get).value().orElseThrow())));
+    }
+
+    @Test
+    void aBurstBeyondTheMemoryLosesOnlyTheRest() {
+        List<CompletionStage<WriteResult>> puts = calls(1_000, i -> keyspace.put(key(i), new byte[10_000]));
+
+        puts.subList(0, 800).forEach(cluster::await);
+        puts.subList(820, 1_000).forEach(put -> cluster.failure(OverloadedException.class, put));
+    }
+
+    @Test
+    void aQueuedCallEndsWithinItsOwnTimeoutAndBlamesNoOwner() {
+        cluster.owner(KEY, 1).node.pause(Duration.ofMillis(400));
+        List<CompletionStage<ReadResult>> slow = calls(RUNNING, i -> keyspace.get(key(i), ReadOptions.all()));
+        long before = cluster.world.nanos();
+
+        OverloadedException failure = cluster.failure(
+                OverloadedException.class, keyspace.get(KEY, ReadOptions.all().withTimeoutMillis(100)));
+
+        assertTrue(failure.getMessage().contains("was queued for"), failure.getMessage());
+        assertTrue(cluster.world.nanos() - before <= 100_000_000);
+        cluster.await(keyspace.put(KEY, bytes("writes have places of their own")));
+        slow.forEach(cluster::await);
+    }
+
+    @Test
+    void largeAnswersInThePastRefuseNoSmallReads() {
+        cluster.await(keyspace.put(KEY, new byte[1_000_000]));
+        for (int i = 0; i < 20; i++) {
+            cluster.await(keyspace.get(KEY));
+        }
+
+        calls(RUNNING, i -> keyspace.get(key(i)))
+                .forEach(get -> assertEquals(List.of(), cluster.await(get).values()));
+    }
+
+    @Test
+    void theReadsOfWatchesTakeNoPlaceOfTheProgram() {
+        Set<Integer> called = new HashSet<>();
+        IntStream.range(0, 10_000).forEach(i -> keyspace.watch(key(i), (key, now) -> called.add(i)));
+        cluster.world.runFor(Duration.ofNanos(1_000));
+
+        cluster.await(keyspace.get(KEY));
+
+        assertTrue(called.size() < 1_000, called.size() + " watches came first");
+        cluster.runMillis(400);
+        assertEquals(10_000, called.size());
+    }
+
+    private static <T> List<CompletionStage<T>> calls(int count, IntFunction<CompletionStage<T>> call) {
+        return IntStream.range(0, count).mapToObj(call).toList();
+    }
+
+    private static byte[] key(int number) {
+        return bytes("key" + number);
+    }
+}
