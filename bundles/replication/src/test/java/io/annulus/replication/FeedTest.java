@@ -23,6 +23,7 @@ import io.annulus.replication.keyspace.feed.KeptSubscriptions;
 import io.annulus.replication.keyspace.feed.RegisteredFeed;
 import io.annulus.replication.node.context.KeyspaceRules;
 import io.annulus.replication.node.context.MaxTtl;
+import io.annulus.spi.message.WriteRequest;
 import io.annulus.spi.runtime.Cancellable;
 import java.util.ArrayList;
 import java.util.List;
@@ -100,6 +101,18 @@ class FeedTest {
 
         cluster.failure(IllegalArgumentException.class, feed.ended());
         assertEquals(0, kept.suspend());
+    }
+
+    @Test
+    void anOwnerThatCannotShowItsRecordKeepsItsPosition() {
+        cluster.world.network().deliverOnly((sender, message) -> !(message instanceof WriteRequest));
+        cluster.await(handles.get(2).put(bytes("a"), bytes("1"), WriteOptions.acks(1)));
+        cluster.host(2).node.disk().corrupt(Token.of(bytes("a")), bytes("a"));
+
+        assertEquals(List.of(), poll());
+
+        cluster.host(2).node.disk().mend();
+        assertEquals(List.of("a=1"), poll());
     }
 
     @Test

@@ -211,7 +211,13 @@ public final class FeedHandler {
             byte[] key = left.next().array();
             Token token = Token.of(key);
             local.read(keyspace, token, key, false, false, node.ring().epoch(), answer -> {
-                entries.add(new Entry(token, key, outlineOf(token, answer)));
+                boolean isOwner = isOwner(token);
+                if (isOwner && !answer.isDone()) {
+                    // This may be the only copy, and repair will spread it without an entry in any log.
+                    fail(answer.status());
+                    return;
+                }
+                entries.add(new Entry(token, key, isOwner ? outlineOf(answer) : new byte[0]));
                 node.loop().execute(() -> addNext(left));
             });
         }
@@ -234,14 +240,17 @@ public final class FeedHandler {
             refuse(to, request, status);
         }
 
-        /** The reader will insist on what the outline shows, so only a current owner gives one. */
-        private byte[] outlineOf(Token token, Answer answer) {
-            boolean isOwner = node.ring()
+        /** The reader will insist on what an outline shows, so only a current owner gives one. */
+        private boolean isOwner(Token token) {
+            return node.ring()
                     .placeAgain(keyspace, token)
                     .filter(placement -> placement.isReader(node.self()))
                     .isPresent();
+        }
+
+        private byte[] outlineOf(Answer answer) {
             return answer.record()
-                    .filter(record -> isOwner && answer.status() == ReplicaStatus.DONE && local.isSound(record))
+                    .filter(local::isSound)
                     .map(local.versioning()::outline)
                     .orElse(new byte[0]);
         }
