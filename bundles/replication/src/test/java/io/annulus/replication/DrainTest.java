@@ -14,6 +14,7 @@ import io.annulus.api.KeyspaceMode;
 import io.annulus.api.StoreClosedException;
 import io.annulus.api.WriteOptions;
 import io.annulus.api.WriteResult;
+import io.annulus.api.admin.ClusterProblem;
 import io.annulus.api.admin.Problem;
 import io.annulus.replication.admin.Drain;
 import java.time.Duration;
@@ -92,6 +93,20 @@ final class DrainTest {
         assertFalse(annulus.status().serving());
         cluster.failure(StoreClosedException.class, host.keyspace().get(KEY));
         cluster.await(cluster.owner(KEY, 1).keyspace().put(KEY, bytes("b"), WriteOptions.acks(3)));
+    }
+
+    @Test
+    void aLongStopRaisesAnAlarmOnlyIfClientsKeepCalling() {
+        cluster.await(host.replication.drainToStop(10_000));
+        cluster.runMillis(15_000);
+        assertFalse(annulus.clusterProblems().stream().anyMatch(ClusterProblem::isAlarm));
+
+        for (int second = 0; second < 10; second++) {
+            cluster.failure(StoreClosedException.class, host.keyspace().get(KEY));
+            cluster.runMillis(1_000);
+        }
+
+        assertTrue(annulus.clusterProblems().stream().anyMatch(ClusterProblem::isAlarm));
     }
 
     @Test

@@ -8,7 +8,6 @@ import io.annulus.api.OverloadedException;
 import io.annulus.api.ReadResult;
 import io.annulus.api.Receipt;
 import io.annulus.api.Sibling;
-import io.annulus.api.StoreClosedException;
 import io.annulus.api.TimedRead;
 import io.annulus.api.UnavailableException;
 import io.annulus.api.WriteFate;
@@ -26,7 +25,6 @@ import io.annulus.replication.node.load.OperationTimes;
 import io.annulus.replication.node.load.Window;
 import io.annulus.replication.replica.fence.WriteIds;
 import io.annulus.spi.health.LoopFault;
-import io.annulus.spi.metadata.Generation;
 import io.annulus.spi.runtime.Completion;
 import java.util.Collection;
 import java.util.List;
@@ -136,7 +134,7 @@ public final class Operations {
             refusal = access.enter(bytes);
         }
         if (refusal.isPresent()) {
-            node.failingCalls().failed(asked.keyspace(), refusal.get());
+            countFailure(asked, access, refusal.get());
             stage.lacksRoom(refusal.get() instanceof OverloadedException);
             stage.completeExceptionally(refusal.get());
             return;
@@ -146,8 +144,15 @@ public final class Operations {
             unanswered.remove(task);
             access.leave(bytes);
             AnnulusException notQueued = Failures.notQueued(node.loop(), admission.retryAfterMillis());
-            node.failingCalls().failed(asked.keyspace(), notQueued);
+            countFailure(asked, access, notQueued);
             stage.completeExceptionally(notQueued);
+        }
+    }
+
+    /** A consumer that goes on calling after it has released its handle has only itself to blame. */
+    private void countFailure(Asked asked, Access access, Throwable cause) {
+        if (!access.isClosed()) {
+            node.failingCalls().failed(asked.keyspace(), cause);
         }
     }
 
@@ -309,7 +314,7 @@ public final class Operations {
             access.times().failed(asked.operation(), now - beginNanos, cause);
             if (!asked.compound()) {
                 timesOf(asked.keyspace()).failed(asked.operation(), now - beginNanos, cause);
-                countFailure(cause);
+                countFailure(asked, access, cause);
                 if (cause instanceof OverloadedException || hasTimedOutOnLiveOwners(cause, now)) {
                     measure(now);
                 }
@@ -332,15 +337,6 @@ public final class Operations {
             return queuedNanos > timeoutNanos() / 2
                     && failure instanceof UnavailableException
                     && hasTimedOutOnLiveOwners(failure, now);
-        }
-
-        private void countFailure(Throwable cause) {
-            if (cause instanceof StoreClosedException closed
-                    && Generation.of(node.ring().agreed(), asked.keyspace()).isDropped()) {
-                node.failingCalls().failedAsDropped(asked.keyspace(), closed);
-            } else {
-                node.failingCalls().failed(asked.keyspace(), cause);
-            }
         }
 
         @Override

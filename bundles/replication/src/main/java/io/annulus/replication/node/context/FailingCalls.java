@@ -79,27 +79,19 @@ public final class FailingCalls {
         }
     }
 
-    /** Ignores errors that are the caller's own, such as a guarantee that the keyspace never gives, and those of a handle that was closed. */
+    /** Ignores errors that are the caller's own, such as a guarantee that the keyspace never gives. */
     public void failed(String keyspace, Throwable cause) {
         if (cause instanceof UnavailableException
                 || cause instanceof OutcomeUnknownException
                 || cause instanceof OverloadedException
                 || cause instanceof GuaranteeNotMetException unmet
                         && !unmet.receipt().replicas().isEmpty()
-                || cause instanceof CorruptRangeException) {
-            count(keyspace, cause);
+                || cause instanceof CorruptRangeException
+                || cause instanceof StoreClosedException) {
+            Window window = windows.computeIfAbsent(keyspace, any -> new Window());
+            window.error = cause.getClass();
+            window.failed.increment();
         }
-    }
-
-    /** Counts a call to a keyspace that an operator has dropped while it was in use. */
-    public void failedAsDropped(String keyspace, StoreClosedException cause) {
-        count(keyspace, cause);
-    }
-
-    private void count(String keyspace, Throwable cause) {
-        Window window = windows.computeIfAbsent(keyspace, any -> new Window());
-        window.error = cause.getClass();
-        window.failed.increment();
     }
 
     /** Call it once a second. */
@@ -130,7 +122,7 @@ public final class FailingCalls {
 
     private static String advice(Class<?> error) {
         if (error == StoreClosedException.class) {
-            return "The keyspace was dropped. Stop the calls, or run kv:keyspace-drop --reuse. kv:clients shows who makes them.";
+            return "The node is stopping, or no longer serves the keyspace. Move or stop the calls; kv:clients shows who makes them. If the keyspace was dropped, kv:keyspace-drop --reuse allows its name again.";
         }
         return error == OverloadedException.class
                 ? "Spread the clients across the nodes, or add nodes. kv:clients shows who makes the calls."
