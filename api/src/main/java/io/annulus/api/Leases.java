@@ -22,6 +22,7 @@ public interface Leases {
     /**
      * Acquires a lease. While it waits, it reads the key eight times in each duration of the present holder, and at least once a second.
      * It may take 5 s longer than the wait while its node registers as a holder, or asks for earlier holders after a truncation.
+     * Among many attempts at once it waits for its turn, for the wait or half of the keyspace's timeout, and then fails as overloaded.
      *
      * @param name 1 to 200 characters
      * @param holder names the caller for operators; up to 200 characters

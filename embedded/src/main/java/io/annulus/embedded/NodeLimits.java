@@ -17,8 +17,8 @@ import java.util.stream.Stream;
  * @param memtableBytes the size at which memtables are flushed to SSTables; three times as much may be in memory
  * @param blockCacheBytes the size of the cache of decompressed SSTable blocks; 0 disables it
  * @param reserveBytes the free disk space below which writes are rejected
- * @param maxInFlight the maximum number of operations that this node coordinates at a time, 1 to 1000000; further ones are rejected
- * @param maxInFlightBytes the same limit for the size of their keys, values and contexts; at least 8 MiB
+ * @param maxInFlight the maximum number of reads that this node coordinates at a time, and likewise of writes, 1 to 1000000; further ones wait
+ * @param maxInFlightBytes the memory for the operations that run or wait, at least 8 MiB; further ones are rejected
  * @param maxHintBytes the disk space for all hints, as {@code max.hint.bytes}
  */
 public record NodeLimits(

@@ -184,14 +184,8 @@ public final class FencedLock implements Lock {
                 }
                 lease.ifPresent(Lease::release);
             } catch (TimeoutException e) {
-                if (QueuedCall.lacksRoom(asked)) {
-                    throw new OverloadedException(
-                            "Lock '" + name
-                                    + "' was not acquired in time, because the node is busy with other locks. Retry later.",
-                            Receipt.none(0));
-                }
                 if (leftNanos >= Math.min(SILENCE_NANOS, timeoutNanos)) {
-                    throw silence(Math.min(leftNanos, timeoutNanos));
+                    throw QueuedCall.lacksRoom(asked) ? busy() : silence(Math.min(leftNanos, timeoutNanos));
                 }
                 break;
             }
@@ -202,6 +196,13 @@ public final class FencedLock implements Lock {
             }
         }
         return Optional.empty();
+    }
+
+    private OverloadedException busy() {
+        return new OverloadedException(
+                "Lock '" + name
+                        + "' was not acquired in time, because it waited behind this node's attempts for other locks. Retry later.",
+                Receipt.none(0));
     }
 
     private UnavailableException silence(long nanos) {

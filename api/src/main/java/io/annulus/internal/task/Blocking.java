@@ -30,6 +30,7 @@ public final class Blocking {
         for (int pause = 1;
                 QueuedCall.lacksRoom(attempt) && waitedMillis + pause < timeoutMillis / 2;
                 pause = Math.min(MOST_PAUSE_MILLIS, 2 * pause)) {
+            ((QueuedCall) attempt).willRetry();
             await(new CompletableFuture<Boolean>().completeOnTimeout(true, pause, TimeUnit.MILLISECONDS));
             waitedMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beginNanos);
             if (waitedMillis < timeoutMillis) {

@@ -4,12 +4,15 @@ import static io.annulus.replication.Cluster.bytes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.annulus.api.Client;
+import io.annulus.api.ClientLimits;
 import io.annulus.api.Keyspace;
 import io.annulus.api.KeyspaceMode;
 import io.annulus.api.OverloadedException;
 import io.annulus.api.ReadOptions;
 import io.annulus.api.ReadResult;
 import io.annulus.api.WriteResult;
+import io.annulus.internal.task.QueuedCall;
 import io.annulus.replication.node.load.LoadConfig;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -80,6 +83,21 @@ final class BurstTest {
         assertTrue(cluster.world.nanos() - before <= 100_000_000);
         cluster.await(keyspace.put(KEY, bytes("writes have places of their own")));
         slow.forEach(cluster::await);
+    }
+
+    @Test
+    void refusalsThatTheCallerRepeatsRaiseNoAlarm() {
+        host.replication.limit("*", new ClientLimits(0, 0, 1));
+        Keyspace shop = host.replication.newHandle(keyspace, new Client("com.acme.shop", "1.0.0", 7));
+        for (boolean repeats : List.of(true, false)) {
+            for (int second = 0; second < 10; second++) {
+                calls(5, i -> shop.get(KEY)).stream()
+                        .filter(get -> repeats && QueuedCall.lacksRoom(get))
+                        .forEach(get -> ((QueuedCall) get).willRetry());
+                cluster.runMillis(1_000);
+            }
+            assertEquals(!repeats, host.path().node.failingCalls().problem().isPresent());
+        }
     }
 
     @Test

@@ -198,9 +198,9 @@ public final class NodeLoop implements EventLoop, AutoCloseable {
         return fault().isPresent();
     }
 
-    /** The queue of outside callers; on the loop. */
+    /** The queue of outside callers, without the admitted tasks; on the loop. */
     Stage stage() {
-        return new Stage("loop.tasks", "tasks", outside.size(), capacity, done, refused.sum());
+        return new Stage("loop.tasks", "tasks", capacity - places.availablePermits(), capacity, done, refused.sum());
     }
 
     /** The error that stopped the loop; null while it runs and after a close. */

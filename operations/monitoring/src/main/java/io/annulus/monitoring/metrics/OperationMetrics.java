@@ -30,11 +30,11 @@ final class OperationMetrics {
                     one(annulus -> annulus.status().load().refused())),
             gauge(
                     "annulus_operations_under_way",
-                    "Operations in flight.",
+                    "Operations that run or wait.",
                     one(annulus -> annulus.status().load().operations())),
             gauge(
                     "annulus_operations_limit",
-                    "Current limit on operations in flight. It decreases when latency rises.",
+                    "Operations that may run. During an overload it falls, and further ones are rejected.",
                     one(annulus -> annulus.status().load().limit())),
             counter(
                     "annulus_extra_reads",

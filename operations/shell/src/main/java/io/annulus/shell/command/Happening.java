@@ -31,7 +31,7 @@ final class Happening {
     /** One line for each part of the node. */
     List<String> lines() {
         List<String> lines = new ArrayList<>();
-        lines.add("requests  " + now.load().operations() + " in flight (current limit "
+        lines.add("requests  " + now.load().operations() + " running or waiting (current limit "
                 + now.load().limit() + "), "
                 + rate(now.load().refused(), before.load().refused()) + " rejected/s");
         lines.add("network   " + bytes(counted(now, SENT), counted(before, SENT)) + "/s sent, "

@@ -116,7 +116,7 @@ public final class StatusCommand extends ListAction {
         out.println("members  " + status.membersUp() + " up of " + status.members() + ", "
                 + status.hints().records() + " hints pending");
         LoadStatus load = status.load();
-        out.println("load     " + load.operations() + " operations in flight (current limit " + load.limit()
+        out.println("load     " + load.operations() + " operations running or waiting (current limit " + load.limit()
                 + "), " + load.refused() + " rejected since startup"
                 + (load.discarded() == 0
                         ? ""

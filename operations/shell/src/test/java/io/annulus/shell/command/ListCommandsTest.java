@@ -27,7 +27,8 @@ class ListCommandsTest extends CommandFixture {
                 printed.startsWith("node     n1 at 127.0.0.1:7800\nserving  yes\nring     owner, epoch 7\n"), printed);
         assertTrue(printed.contains("storage  open, 2.0 KiB on disk, 10 bytes in memory, 3 SSTables\n"), printed);
         assertTrue(printed.contains("members  1 up of 2, 5 hints pending"), printed);
-        assertTrue(printed.contains("load     7 operations in flight (current limit 4096), 3 rejected"), printed);
+        assertTrue(
+                printed.contains("load     7 operations running or waiting (current limit 4096), 3 rejected"), printed);
         assertTrue(
                 printed.contains(
                         "n2   | down   | 0 of 0  | 127.0.0.2:7800 | rack2 | 3      | 3    | 75.0 % | 9000 ms | 7          | no"),

@@ -16,7 +16,8 @@ class TopCommandTest extends CommandFixture {
         top.interval = "2";
         top.run(node.node(), out);
 
-        assertTrue(printed().startsWith("requests  7 in flight (current limit 4096), 0 rejected/s\n"), printed());
+        assertTrue(
+                printed().startsWith("requests  7 running or waiting (current limit 4096), 0 rejected/s\n"), printed());
         assertTrue(printed().contains("disk      0 bytes/s to the commit log"), printed());
         assertTrue(printed().contains("default  | get       | 20.0  | 0.00 ms |"), printed());
         assertEquals(1, printed().split("requests", -1).length - 1);

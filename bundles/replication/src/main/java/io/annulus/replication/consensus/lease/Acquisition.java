@@ -44,6 +44,7 @@ final class Acquisition extends InFlightOperation {
     private int briefMillis;
     private boolean isHeldBack;
     private boolean hasPlace;
+    private boolean hasAttempted;
     private Optional<WindowTurn> turn = Optional.empty();
     private Cancellable timer = () -> {};
     private Cancellable faults = () -> {};
@@ -79,22 +80,23 @@ final class Acquisition extends InFlightOperation {
         long timeoutNanos = TimeUnit.MILLISECONDS.toNanos(key.registers().timeoutMillis());
         long now = node.now();
         stage.lacksRoom(true);
-        turn = Optional.of(new WindowTurn(node, key.access().acquisitions(), 0, timeoutNanos, this::attempt));
+        turn = Optional.of(new WindowTurn(node, key.access().acquisitions(), 0, timeoutNanos, () -> attempt(now)));
         turn.get().take(now + Math.max(timeoutNanos / 2, deadlineNanos - now));
     }
 
-    private void attempt() {
+    private void attempt(long askedNanos) {
         if (!goesOn()) {
             return;
         }
         if (turn.get().hasEnded()) {
             fail(new OverloadedException(
                     "Lease '" + key.name()
-                            + "' was not acquired in time, because the node is busy with other leases. Retry later.",
+                            + "' was not acquired in time, because it waited behind this node's attempts for other leases. Retry later.",
                     Receipt.none(0)));
             return;
         }
-        stage.lacksRoom(false);
+        hasAttempted = true;
+        stage.lacksRoom(node.millisSince(askedNanos) > MOST_BRIEF_MILLIS);
         if (key.leases().isLikelyFree(key, claim)) {
             take(Stored.FREE);
         } else {
@@ -103,7 +105,7 @@ final class Acquisition extends InFlightOperation {
     }
 
     private void endTurn() {
-        turn.ifPresent(own -> own.end(true));
+        turn.ifPresent(own -> own.end(hasAttempted && briefMillis == 0));
     }
 
     @Override

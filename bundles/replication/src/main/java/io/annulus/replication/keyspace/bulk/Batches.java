@@ -2,6 +2,7 @@ package io.annulus.replication.keyspace.bulk;
 
 import io.annulus.api.WriteResult;
 import io.annulus.api.bulk.KeyResult;
+import io.annulus.internal.task.QueuedCall;
 import io.annulus.replication.keyspace.operation.ArgumentChecks;
 import io.annulus.replication.keyspace.operation.Caller;
 import io.annulus.replication.node.client.BatchedWrites;
@@ -67,6 +68,9 @@ public final class Batches {
         StoreStage<T> stage = caller.newStage();
         long endNanos = caller.node().now() + TimeUnit.MILLISECONDS.toNanos(3L * caller.orDefault(timeoutMillis));
         PacedBatch.failWhenStarved(stage, () -> caller.node().now() - endNanos > 0);
+        if (steps instanceof QueuedCall first && first.lacksRoom()) {
+            stage.refusedForRoom(first::willRetry);
+        }
         return stage.following(steps);
     }
 

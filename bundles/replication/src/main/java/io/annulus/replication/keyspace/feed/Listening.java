@@ -164,7 +164,7 @@ abstract class Listening extends InFlightOperation implements Subscription {
 
     /** As {@link #tell}, but it throws what the listener throws. */
     final void call(Consumer<KeyListener> call) {
-        if (!isOver.get()) {
+        if (!isOver.get() && !subscriber.caller().access().isClosed()) {
             ClassLoaders.runAs(subscriber.listener(), () -> call.accept(subscriber.listener()));
         }
     }

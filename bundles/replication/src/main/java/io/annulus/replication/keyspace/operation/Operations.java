@@ -135,7 +135,10 @@ public final class Operations {
         }
         if (refusal.isPresent()) {
             countFailure(asked, access, refusal.get());
-            stage.lacksRoom(refusal.get() instanceof OverloadedException);
+            // A callback that waited for room would keep its consumer's callbacks blocked.
+            if (refusal.get() instanceof OverloadedException && access.blocked().isEmpty()) {
+                stage.refusedForRoom(() -> node.failingCalls().retried(asked.keyspace()));
+            }
             stage.completeExceptionally(refusal.get());
             return;
         }
@@ -149,9 +152,9 @@ public final class Operations {
         }
     }
 
-    /** A consumer that goes on calling after it has released its handle has only itself to blame. */
+    /** A consumer that goes on calling after it has released its handle has only itself to blame, and the reads of watches are no calls. */
     private void countFailure(Asked asked, Access access, Throwable cause) {
-        if (!access.isClosed()) {
+        if (!access.isClosed() && !access.isOfWatches()) {
             node.failingCalls().failed(asked.keyspace(), cause);
         }
     }
@@ -224,7 +227,9 @@ public final class Operations {
 
         private void dequeue() {
             queuedNanos = node.now() - beginNanos;
-            start();
+            // The results of a long queue of reads must not pile up behind slow callbacks.
+            Optional<AnnulusException> refusal = asked.isRead() ? access.blocked() : Optional.empty();
+            refusal.ifPresentOrElse(this::onFailure, this::start);
         }
 
         private boolean hasWaitedInVain() {
@@ -335,6 +340,7 @@ public final class Operations {
         /** Its error would blame the owners. */
         private boolean hasLostItsTimeInQueues(Throwable failure, long now) {
             return queuedNanos > timeoutNanos() / 2
+                    && asked.operation() != Operation.OUTCOME
                     && failure instanceof UnavailableException
                     && hasTimedOutOnLiveOwners(failure, now);
         }

@@ -77,6 +77,9 @@ public final class Access {
     /** Guarded by this. */
     private Optional<Access> watches = Optional.empty();
 
+    /** Set before another thread gets this access. */
+    private boolean isOfWatches;
+
     /** What was known some moments ago. */
     private record Measured(double perSecond, long written, long read) {}
 
@@ -131,10 +134,9 @@ public final class Access {
         if (clients.refuses(client)) {
             return Optional.of(new StoreClosedException(clients.whyRefused(), Receipt.none(0)));
         }
-        Optional<String> blocked = callbacks.refusal();
+        Optional<AnnulusException> blocked = blocked();
         if (blocked.isPresent()) {
-            return Optional.of(
-                    new OverloadedException("The operation was not started: " + blocked.get(), Receipt.none(0)));
+            return blocked;
         }
         if (!share.enter(bytes)) {
             return Optional.of(overloaded());
@@ -148,6 +150,13 @@ public final class Access {
             share.refuse(bytes);
         }
         return refusal;
+    }
+
+    /** Why no operation may start, if the client's callbacks are blocked or too far behind. Any thread. */
+    public Optional<AnnulusException> blocked() {
+        return callbacks
+                .refusal()
+                .map(why -> new OverloadedException("The operation was not started: " + why, Receipt.none(0)));
     }
 
     /** An admitted operation holds more bytes, or fewer again. It must give back what it has added. Any thread. */
@@ -235,8 +244,14 @@ public final class Access {
     public synchronized Access ofWatches() {
         if (watches.isEmpty()) {
             watches = Optional.of(clients.own(keyspace, callbacks, false));
+            watches.get().isOfWatches = true;
         }
         return watches.get();
+    }
+
+    /** Any thread. */
+    public boolean isOfWatches() {
+        return isOfWatches;
     }
 
     /** Limits its operations that run at a time. Reads have their own, because the function of an update may read. */

@@ -36,6 +36,9 @@ public final class StoreStage<T> extends CompletableFuture<T> implements QueuedC
     /** Written by the caller's thread or the event loop, read by waiting threads. */
     private volatile boolean lacksRoom;
 
+    /** Set with {@link #lacksRoom} by the caller's thread, which alone runs it. */
+    private Runnable onRetry = () -> {};
+
     public StoreStage(Callbacks callbacks) {
         this.callbacks = callbacks;
         this.source = this;
@@ -49,6 +52,17 @@ public final class StoreStage<T> extends CompletableFuture<T> implements QueuedC
     @Override
     public boolean lacksRoom() {
         return source.lacksRoom;
+    }
+
+    @Override
+    public void willRetry() {
+        source.onRetry.run();
+    }
+
+    /** @param retried runs if the caller does not take the refusal for an answer */
+    public void refusedForRoom(Runnable retried) {
+        source.onRetry = retried;
+        lacksRoom(true);
     }
 
     public void lacksRoom(boolean isLacking) {

@@ -47,7 +47,7 @@ public final class FailingCalls {
         private volatile Class<?> error = UnavailableException.class;
 
         void advance() {
-            ticks.add(new Tick(succeeded.sumThenReset(), failed.sumThenReset()));
+            ticks.add(new Tick(succeeded.sumThenReset(), Math.max(0, failed.sumThenReset())));
             while (!ticks.isEmpty()
                     && (ticks.size() > WINDOW_TICKS || ticks.get(0).failed() == 0)) {
                 ticks.remove(0);
@@ -91,6 +91,14 @@ public final class FailingCalls {
             Window window = windows.computeIfAbsent(keyspace, any -> new Window());
             window.error = cause.getClass();
             window.failed.increment();
+        }
+    }
+
+    /** Takes back the failure of a call that goes on waiting for room. */
+    public void retried(String keyspace) {
+        Window window = windows.get(keyspace);
+        if (window != null) {
+            window.failed.decrement();
         }
     }
 

@@ -20,6 +20,9 @@ public final class Admission {
     /** What an operation counts beside its key, value and context. Its objects take about twice that, as a write's value does. */
     private static final int OPERATION_BYTES = 256;
 
+    /** Well within the bits of the count, at any size of the memory. */
+    private static final int MOST_ADMITTED = 1 << 22;
+
     private static final int WEIGHT = 16;
 
     private static final long MAX_RETRY_MILLIS = 10_000;
@@ -109,9 +112,11 @@ public final class Admission {
             countRefusal();
         }
 
-        /** An admitted operation could not start in time. */
+        /** An admitted operation could not start in time. In a short queue it has only met a stall, which must not limit other consumers. */
         public void expired() {
-            overload.rejected();
+            if (operations() >= windowOperations()) {
+                overload.rejected();
+            }
             countRefusal();
         }
 
@@ -153,7 +158,8 @@ public final class Admission {
             long operations = (taken >>> COUNT_SHIFT) * parts;
             // A lone operation fits at any size.
             return operations == 1
-                    || overload.admits(operations)
+                    || operations <= MOST_ADMITTED
+                            && overload.admits(operations)
                             && (taken & BYTES) * parts + operations * OPERATION_BYTES <= mostBytes;
         }
     }

@@ -38,6 +38,9 @@ final class CoordinateHandler {
     /** The number of remembered requests for each one that may be in flight. */
     private static final int REMEMBERED = 4;
 
+    /** A low limit on running writes makes duplicates come no sooner. */
+    private static final int LEAST_IN_FLIGHT = 256;
+
     private record Seen(String node, long storeId, long requestId) {}
 
     private final NodeContext node;
@@ -60,7 +63,7 @@ final class CoordinateHandler {
         this.local = local;
         this.writes = writes;
         this.peers = peers;
-        this.mostSeen = REMEMBERED * maxInFlight;
+        this.mostSeen = REMEMBERED * Math.max(LEAST_IN_FLIGHT, maxInFlight);
     }
 
     void stop() {
