@@ -130,6 +130,7 @@ final class EntryHistory {
             owed.stream()
                     .filter(write -> write.kind == Kind.UPDATE && !lineage.contains(write))
                     .filter(update -> rootsOf(update).equals(rootsOf(shown.get(0))))
+                    .filter(update -> !promises.mayBeImportedApartFrom(update, shown.get(0), read))
                     .forEach(update -> report("latest", read, "lacks " + update + ", and reports no conflict"));
         }
     }

@@ -69,6 +69,14 @@ record EntryPromises(Stage stage, Key key, long firstNanos, List<EntryCall> call
                         !isOnOwners && stage.upsets.since(call.end, origin, key).anyMatch(Excuse.HELD_HINTS::equals)));
     }
 
+    /** Whether a read may show a copy of a write that another region than the update's has imported. That copy is a plain write, and beats the update. */
+    boolean mayBeImportedApartFrom(EntryCall update, EntryCall shown, EntryCall read) {
+        return stage.reachOf(update.call.region()).stream()
+                .filter(region -> region != update.call.region())
+                .flatMap(region -> stage.upsets.between(shown.start, read.end, region, key))
+                .anyMatch(Excuse.IMPORT::equals);
+    }
+
     /** A purged tombstone leaves nothing of the writes up to it that could beat the old data of another region. */
     private boolean mayBePurgedBeforeOldData(EntryCall write, EntryCall call) {
         return stage.upsets.hasAcceptedOldData(write.start, call.end)
