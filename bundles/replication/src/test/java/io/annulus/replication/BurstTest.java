@@ -63,6 +63,28 @@ final class BurstTest {
     }
 
     @Test
+    void writesThatWaitForTheirKeyspaceKeepTheirOrder() {
+        String name = keyspace.settings().name();
+        byte[] other = bytes("other");
+        host.node.run(() -> host.path().node.keyspaces().hold(name, "It is paused."));
+        List<CompletionStage<?>> writes = new ArrayList<>();
+        writes.add(keyspace.put(KEY, bytes("a")));
+        writes.add(keyspace.put(other, bytes("a")));
+        cluster.runMillis(15);
+        writes.add(keyspace.update(KEY, values -> Optional.of(bytes(values.size() + " before"))));
+        cluster.runMillis(10);
+        host.node.run(() -> host.path().node.keyspaces().release(name));
+        writes.add(keyspace.put(other, bytes("b")));
+        writes.forEach(cluster::await);
+
+        assertEquals(
+                "1 before",
+                Cluster.text(cluster.await(keyspace.get(KEY)).value().orElseThrow()));
+        assertEquals(
+                "b", Cluster.text(cluster.await(keyspace.get(other)).value().orElseThrow()));
+    }
+
+    @Test
     void aBurstBeyondTheMemoryLosesOnlyTheRest() {
         List<CompletionStage<WriteResult>> puts = calls(1_000, i -> keyspace.put(key(i), new byte[10_000]));
 

@@ -47,6 +47,10 @@ public final class Operations {
     private final WriteIds writeIds;
     private final KeySamples samples;
     private final LongAdder answeredLocally = new LongAdder();
+    private final HeldCalls held;
+
+    /** The operations that have reached the event loop, which owns this. */
+    private long arrived;
 
     private final Map<String, OperationTimes> times = new ConcurrentHashMap<>();
 
@@ -59,6 +63,7 @@ public final class Operations {
         this.discarded = discarded;
         this.writeIds = writeIds;
         this.samples = new KeySamples(node);
+        this.held = new HeldCalls(node);
         readForIds();
     }
 
@@ -183,6 +188,7 @@ public final class Operations {
         private boolean ended;
 
         private boolean isStarted;
+        private long number;
         private Optional<WindowTurn> place = Optional.empty();
         private Optional<WindowTurn> turn = Optional.empty();
 
@@ -209,11 +215,16 @@ public final class Operations {
                 node.loop().background().noteClients(now, now - beginNanos, 1);
             }
             access.begin(this);
+            number = arrived++;
             place = Optional.of(new WindowTurn(node, access.running(asked.onlyReads()), 0, timeoutNanos(), this::pace));
             place.get().take(patienceNanos());
         }
 
+        /** An update joins the window of writes only when it starts, so no later put may do that while the update waits for its keyspace. */
         private void pace() {
+            if (ended || !hasWaitedInVain() && isHeld(this::pace)) {
+                return;
+            }
             Optional<Window> window = asked.isWrite()
                     ? Optional.of(access.window())
                     : access.reads().window().filter(any -> asked.isRead());
@@ -223,6 +234,10 @@ public final class Operations {
             } else {
                 dequeue();
             }
+        }
+
+        private boolean isHeld(Runnable again) {
+            return held.takes(asked.keyspace(), number, latestNanos() - node.now(), again);
         }
 
         private void dequeue() {
@@ -251,14 +266,12 @@ public final class Operations {
         }
 
         private void start() {
+            if (ended || isHeld(this::start)) {
+                return;
+            }
             Optional<KeyspaceState> state = node.keyspaces().find(asked.keyspace());
             long now = node.now();
             int leftMillis = timeoutMillis - (int) ((now - beginNanos) / 1_000_000);
-            if (ended
-                    || state.isEmpty()
-                            && node.inFlight().awaitsKeyspace(asked.keyspace(), latestNanos() - now, this::start)) {
-                return;
-            }
             if (state.isEmpty() || node.isClosed()) {
                 onFailure(Failures.notServed(node, asked.keyspace()));
             } else if (asked.mayWrite() && node.keyspaces().isReplicaOnly(asked.keyspace())) {
@@ -339,7 +352,8 @@ public final class Operations {
 
         /** Its error would blame the owners. */
         private boolean hasLostItsTimeInQueues(Throwable failure, long now) {
-            return queuedNanos > timeoutNanos() / 2
+            return isStarted
+                    && queuedNanos > timeoutNanos() / 2
                     && asked.operation() != Operation.OUTCOME
                     && failure instanceof UnavailableException
                     && hasTimedOutOnLiveOwners(failure, now);

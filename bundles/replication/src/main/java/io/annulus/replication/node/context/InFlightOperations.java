@@ -12,7 +12,8 @@ import java.util.concurrent.TimeUnit;
  */
 public final class InFlightOperations {
 
-    private static final int HELD_MILLIS = 20;
+    /** How often an operation looks whether its keyspace is served. */
+    public static final int HELD_MILLIS = 20;
 
     private final InFlightOperation head = new InFlightOperation() {
         @Override
@@ -80,13 +81,18 @@ public final class InFlightOperations {
 
     /** Runs an operation again in a moment, if its keyspace is not served yet but will be, and there is time left. Returns whether it will. */
     public boolean awaitsKeyspace(String keyspace, long leftNanos, Runnable operation) {
-        boolean waits = leftNanos > TimeUnit.MILLISECONDS.toNanos(2 * HELD_MILLIS)
-                && !node.isClosed()
-                && (node.keyspaces().heldBecause(keyspace).isPresent() || node.isEmptying(keyspace));
+        boolean waits = mayAwaitKeyspace(keyspace, leftNanos);
         if (waits) {
             delay(HELD_MILLIS, operation, operation);
         }
         return waits;
+    }
+
+    /** Whether a keyspace that is not served yet will be, and there is time left to wait. */
+    public boolean mayAwaitKeyspace(String keyspace, long leftNanos) {
+        return leftNanos > TimeUnit.MILLISECONDS.toNanos(2 * HELD_MILLIS)
+                && !node.isClosed()
+                && (node.keyspaces().heldBecause(keyspace).isPresent() || node.isEmptying(keyspace));
     }
 
     /** The number of registered operations. */
