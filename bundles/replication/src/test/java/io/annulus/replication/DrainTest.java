@@ -110,6 +110,23 @@ final class DrainTest {
     }
 
     @Test
+    void callsThatADrainRefusedRaiseNoAlarmOnceItIsUndone() {
+        cluster.await(annulus.drain(10_000));
+        for (int second = 0; second < 15; second++) {
+            cluster.failure(StoreClosedException.class, host.keyspace().get(KEY));
+            cluster.runMillis(1_000);
+        }
+
+        annulus.undoDrain();
+
+        for (int step = 0; step < 60; step++) {
+            cluster.runMillis(250);
+            assertTrue(annulus.clusterProblems().stream()
+                    .noneMatch(problem -> problem.kind().equals(ClusterProblem.CALLS)));
+        }
+    }
+
+    @Test
     void aNodeThatStopsSaysSoAndOffersNoUndo() {
         cluster.await(host.replication.drainToStop(10_000));
         annulus.undoDrain();

@@ -117,6 +117,7 @@ public final class Drain {
             timer.cancel();
             attempts++;
             clients.refuse(Refused.NONE);
+            node.failingCalls().reopened();
             leases.undoDrain();
             DrainStatus last = status;
             status = DrainStatus.NONE;

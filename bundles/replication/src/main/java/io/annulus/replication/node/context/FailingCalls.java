@@ -46,8 +46,22 @@ public final class FailingCalls {
         /** Written by whichever thread counts a failure. */
         private volatile Class<?> error = UnavailableException.class;
 
+        /** The node has stopped refusing calls, and the next ones show whether the failures are over. Event loop only. */
+        private boolean isReopened;
+
+        void reopen() {
+            succeeded.reset();
+            failed.reset();
+            isReopened = true;
+        }
+
         void advance() {
-            ticks.add(new Tick(succeeded.sumThenReset(), Math.max(0, failed.sumThenReset())));
+            Tick tick = new Tick(succeeded.sumThenReset(), Math.max(0, failed.sumThenReset()));
+            if (isReopened && tick.succeeded() > 0) {
+                ticks.clear();
+            }
+            isReopened &= tick.succeeded() + tick.failed() == 0;
+            ticks.add(tick);
             while (!ticks.isEmpty()
                     && (ticks.size() > WINDOW_TICKS || ticks.get(0).failed() == 0)) {
                 ticks.remove(0);
@@ -55,6 +69,9 @@ public final class FailingCalls {
         }
 
         boolean keepsFailing() {
+            if (isReopened || ticks.isEmpty()) {
+                return false;
+            }
             int last = ticks.size() - 1;
             long successesSince = 0;
             while (ticks.get(last).failed() == 0) {
@@ -106,9 +123,20 @@ public final class FailingCalls {
     public void tick() {
         windows.values().forEach(Window::advance);
         windows.values().removeIf(window -> window.ticks.isEmpty());
+        publish();
+    }
+
+    /** The node takes calls again after a drain. Event loop only. */
+    public void reopened() {
+        windows.values().stream()
+                .filter(window -> window.error == StoreClosedException.class)
+                .forEach(Window::reopen);
+        publish();
+    }
+
+    private void publish() {
         List<String> failing = windows.entrySet().stream()
-                .filter(entry ->
-                        !entry.getValue().ticks.isEmpty() && entry.getValue().keepsFailing())
+                .filter(entry -> entry.getValue().keepsFailing())
                 .map(Map.Entry::getKey)
                 .sorted()
                 .toList();
