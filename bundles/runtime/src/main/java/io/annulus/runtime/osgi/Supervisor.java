@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -22,6 +23,7 @@ import org.osgi.framework.ServiceListener;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
+import org.osgi.service.component.annotations.FieldOption;
 import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
@@ -50,11 +52,12 @@ public final class Supervisor {
     @Reference
     private ServiceComponentRuntime components;
 
-    @Reference
-    private volatile List<NotRunning> parts = List.of();
+    /** Updated in place, as is the next. Felix replaces a list without a lock, so a service that has gone could stay in it. */
+    @Reference(policy = ReferencePolicy.DYNAMIC, fieldOption = FieldOption.UPDATE)
+    private final List<NotRunning> parts = new CopyOnWriteArrayList<>();
 
-    @Reference
-    private volatile List<SettingsNotices> settings = List.of();
+    @Reference(policy = ReferencePolicy.DYNAMIC, fieldOption = FieldOption.UPDATE)
+    private final List<SettingsNotices> settings = new CopyOnWriteArrayList<>();
 
     private final Map<NodeRuntime, Cancellable> reporting = new ConcurrentHashMap<>();
     private final ServiceListener services = event -> checkIn(CHANGED_MILLIS);

@@ -42,6 +42,18 @@ class ComponentLifecycleTest {
                         && !each.hasAttribute("init")));
     }
 
+    /** Felix builds and sets a new list without a lock. If two services go at once, one of them can stay in the field. */
+    @Test
+    void aDynamicListOfServicesIsUpdatedInPlace() throws IOException {
+        assertEquals(
+                List.of(),
+                names(each -> Artifact.elements(each, "reference").stream()
+                        .anyMatch(reference -> reference.hasAttribute("field")
+                                && reference.getAttribute("policy").equals("dynamic")
+                                && reference.getAttribute("cardinality").endsWith("n")
+                                && !reference.getAttribute("field-option").equals("update"))));
+    }
+
     private static List<String> names(Predicate<Element> wanted) throws IOException {
         List<Element> components = new ArrayList<>();
         List<Path> modules =

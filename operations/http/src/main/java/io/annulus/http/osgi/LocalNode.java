@@ -12,8 +12,11 @@ import io.annulus.spi.storage.Job;
 import io.annulus.spi.storage.StorageEngine;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.FieldOption;
 import org.osgi.service.component.annotations.Reference;
+import org.osgi.service.component.annotations.ReferencePolicy;
 import org.osgi.service.component.annotations.ReferencePolicyOption;
 
 /** What there is of the node of this framework, whether it has started or not. Any thread but its loop. The services come and go. */
@@ -38,8 +41,8 @@ public final class LocalNode {
     @Reference(policyOption = ReferencePolicyOption.GREEDY)
     volatile Optional<Regions> regions = Optional.empty();
 
-    @Reference
-    volatile List<NotRunning> waitingParts = List.of();
+    @Reference(policy = ReferencePolicy.DYNAMIC, fieldOption = FieldOption.UPDATE)
+    final List<NotRunning> waitingParts = new CopyOnWriteArrayList<>();
 
     /** Why the node has not started. Without a runtime there is no problem board, but each failed part still says why. */
     List<String> startProblems() {
