@@ -1,8 +1,10 @@
 package io.annulus.jcache;
 
+import java.nio.ByteBuffer;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -24,7 +26,14 @@ record Batches<K, V>(Entries<K, V> entries, Integration<K, V> integration) {
 
     void put(Map<? extends K, ? extends V> values) {
         if (!integration.hasWriter()) {
-            values.forEach(entries::put);
+            withoutWriter(
+                    List.copyOf(values.keySet()),
+                    named -> entries.blind()
+                            .put(named.stream()
+                                    .map(each -> Map.entry(
+                                            each.getKey(), entries.encode(each.getKey(), values.get(each.getValue()))))
+                                    .toList()),
+                    key -> entries.put(key, values.get(key)));
             return;
         }
         values.forEach((key, value) -> entries.encode(entries.nameOf(key), value));
@@ -35,7 +44,43 @@ record Batches<K, V>(Entries<K, V> entries, Integration<K, V> integration) {
     }
 
     void remove(List<K> keys) {
-        write(keys, integration::deleteAll, Slot::remove);
+        if (integration.hasWriter()) {
+            write(keys, integration::deleteAll, Slot::remove);
+            return;
+        }
+        withoutWriter(
+                keys,
+                named -> entries.blind()
+                        .remove(named.stream().map(Map.Entry::getKey).toList(), entries::isLive),
+                key -> entries.apply(key, Entries.Kind.BLIND, operationOf(Slot::remove)));
+    }
+
+    /** @param together changes unobserved entries, and returns which are done */
+    private void withoutWriter(
+            List<K> keys, Function<List<Map.Entry<Name, K>>, List<Boolean>> together, Consumer<K> alone) {
+        CacheStore.batches(keys).forEach(batch -> {
+            if (!entries.isUnobserved()) {
+                batch.forEach(alone);
+                return;
+            }
+            // Of arrays with the same content, the last counts.
+            Map<ByteBuffer, Map.Entry<Name, K>> named = new LinkedHashMap<>();
+            batch.stream()
+                    .map(key -> Map.entry(entries.nameOf(key), key))
+                    .forEach(each -> named.put(each.getKey().id(), each));
+            Iterator<Boolean> done = together.apply(List.copyOf(named.values())).iterator();
+            named.values().stream()
+                    .filter(any -> !done.next())
+                    .map(Map.Entry::getValue)
+                    .forEach(alone);
+        });
+    }
+
+    private Function<Slot<K, V>, Boolean> operationOf(Consumer<Slot<K, V>> change) {
+        return slot -> {
+            change.accept(slot);
+            return true;
+        };
     }
 
     /** Loads the keys whose entries meet a condition once they are held, and returns the values of all keys. */
@@ -60,14 +105,6 @@ record Batches<K, V>(Entries<K, V> entries, Integration<K, V> integration) {
     /** @param writer if it fails, leaves the keys that it has not written */
     private void write(
             List<K> keys, Function<Set<K>, Optional<CacheWriterException>> writer, Consumer<Slot<K, V>> change) {
-        Function<Slot<K, V>, Boolean> operation = slot -> {
-            change.accept(slot);
-            return true;
-        };
-        if (!integration.hasWriter()) {
-            keys.forEach(key -> entries.apply(key, Entries.Kind.BLIND, operation));
-            return;
-        }
         holding(keys, Guard.Use.WRITING, held -> {
             held.values().forEach(turn -> turn.hold().ifPresent(Hold::beforeWriter));
             Set<K> left = new LinkedHashSet<>(held.keySet());
@@ -77,7 +114,7 @@ record Batches<K, V>(Entries<K, V> entries, Integration<K, V> integration) {
                     turn.hold().ifPresent(Hold::writerFailed);
                 } else if (turn.hold().map(Hold::isBehindDatabase).orElse(true)) {
                     // Otherwise a listener of an earlier key has changed this one again.
-                    entries.apply(key, turn, Entries.Kind.BATCHED, operation);
+                    entries.apply(key, turn, Entries.Kind.BATCHED, operationOf(change));
                 }
             });
             if (failure.isPresent()) {

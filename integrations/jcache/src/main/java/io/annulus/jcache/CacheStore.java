@@ -6,10 +6,10 @@ import io.annulus.api.Expected;
 import io.annulus.api.Keyspace;
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.Merge;
-import io.annulus.api.OverloadedException;
 import io.annulus.api.ReadOptions;
 import io.annulus.api.ReadResult;
 import io.annulus.api.WriteOptions;
+import io.annulus.api.WriteResult;
 import io.annulus.api.bulk.Chunk;
 import io.annulus.api.bulk.Cursor;
 import io.annulus.api.bulk.Item;
@@ -19,15 +19,19 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.cache.CacheException;
@@ -37,14 +41,11 @@ final class CacheStore {
     /** @param current the record after the write, or the one that made it fail */
     record Attempt(boolean isApplied, Stored current) {}
 
-    /** Ends an update without a write. */
-    private static final class Declined extends RuntimeException {
-        private static final long serialVersionUID = 1;
-
-        Declined() {
-            super(null, null, false, false);
-        }
-    }
+    /**
+     * @param untilMillis no earlier than the expiry of the changed record
+     * @param change runs on a callback thread, possibly more than once
+     */
+    record Update(Name name, int bytes, long untilMillis, Function<Stored, Optional<Stored>> change) {}
 
     /** The cache's entries in the shared keyspace. Both methods block for a scan. */
     final class SharedEntries {
@@ -69,7 +70,6 @@ final class CacheStore {
 
     private static final int MOST_PREFIX_BYTES = 900;
     private static final int BATCH_KEYS = 1_024;
-    private static final int PARALLEL_DELETES = 32;
 
     /** An expired entry stays for this long, so that an access can report its expiry to listeners. */
     private static final long GRACE_MILLIS = 60_000;
@@ -118,7 +118,8 @@ final class CacheStore {
     }
 
     static <T> Stream<List<T>> batches(List<T> all) {
-        return batches(all, BATCH_KEYS);
+        return IntStream.iterate(0, from -> from < all.size(), from -> from + BATCH_KEYS)
+                .mapToObj(from -> all.subList(from, Math.min(all.size(), from + BATCH_KEYS)));
     }
 
     /** The cluster's time. */
@@ -222,36 +223,34 @@ final class CacheStore {
     }
 
     /**
-     * Changes a record in one consensus round, whose first phase shows it. False if nothing was written, because the record has or needs a guard, is malformed,
-     * must lose its expiry, or the change is empty.
-     *
-     * @param untilMillis no earlier than the expiry of the changed record
-     * @param change runs on a callback thread, possibly more than once
+     * Changes records side by side, each in one consensus round, whose first phase shows it. False where nothing was written, because the record has
+     * or needs a guard, is malformed, must lose its expiry, or the change is empty.
      */
-    boolean update(Name name, long untilMillis, Function<Stored, Optional<Stored>> change) {
+    List<Boolean> update(List<Update> updates) {
+        List<Boolean> applied =
+                call(() -> new ParallelWrites<WriteResult>(any -> true).run(updates, Update::bytes, this::begin));
+        placement.confirm();
+        return applied;
+    }
+
+    private CompletionStage<WriteResult> begin(Update update) {
+        Keyspace home = leased();
+        if (doubtMillis() != 0) {
+            return CompletableFuture.failedFuture(new ParallelWrites.Declined());
+        }
         Merge merge = values -> (values.isEmpty()
-                        ? Optional.of(Stored.absent(name))
-                        : Stored.decode(name, values.get(0), 0, ""))
+                        ? Optional.of(Stored.absent(update.name()))
+                        : Stored.decode(update.name(), values.get(0), 0, ""))
                 .filter(stored -> stored.guard().equals(Guard.NONE))
                 // An update without a TTL would keep the record's expiry.
-                .filter(stored -> untilMillis != Stored.NEVER || stored.expiryMillis() == Stored.NEVER)
-                .flatMap(change)
-                .orElseThrow(Declined::new)
+                .filter(stored -> update.untilMillis() != Stored.NEVER || stored.expiryMillis() == Stored.NEVER)
+                .flatMap(update.change())
+                .orElseThrow(ParallelWrites.Declined::new)
                 .encode();
-        try {
-            Keyspace home = leased();
-            if (doubtMillis() != 0) {
-                return false;
-            }
-            WriteOptions options = untilMillis == Stored.NEVER
-                    ? WriteOptions.defaults()
-                            .withTtlMillis(placement.limitOf(home).ofPlainPut())
-                    : keptUntil(home, untilMillis);
-            await(() -> home.update(keyOf(name), merge, ReadOptions.defaults(), options));
-            return true;
-        } catch (Declined e) {
-            return false;
-        }
+        WriteOptions options = update.untilMillis() == Stored.NEVER
+                ? WriteOptions.defaults().withTtlMillis(placement.limitOf(home).ofPlainPut())
+                : keptUntil(home, update.untilMillis());
+        return home.update(keyOf(update.name()), merge, ReadOptions.defaults(), options);
     }
 
     /** Tries a change once without blocking. Completes with false if another write came between. An empty change writes nothing. */
@@ -290,30 +289,22 @@ final class CacheStore {
     /** Deletes all records, including malformed ones, but passes on those that have a guard or change meanwhile. */
     void clear(Consumer<Name> contended) {
         Keyspace home = leased();
-        items().flatMap(page -> batches(page, PARALLEL_DELETES)).forEach(items -> {
-            List<Stored> records =
-                    items.stream().map(item -> leniently(home, item)).toList();
-            List<Optional<CompletionStage<ConditionalResult>>> deletes = records.stream()
-                    .map(each -> Optional.of(each.emptied())
-                            .filter(it -> it.guard().equals(Guard.NONE))
-                            .map(it -> compareAndSet(keyspace(), it)))
-                    .toList();
-            for (int i = 0; i < records.size(); i++) {
-                if (deletes.get(i).filter(CacheStore::isDeleted).isEmpty()) {
-                    contended.accept(records.get(i).name());
-                }
-            }
-        });
+        items().forEach(items -> deleteUnchanged(
+                        items.stream().map(item -> leniently(home, item)).toList())
+                .forEach(contended));
     }
 
-    private static boolean isDeleted(CompletionStage<ConditionalResult> delete) {
-        return call(() -> {
-            try {
-                return Blocking.await(delete).applied();
-            } catch (OverloadedException tooManyAtOnce) {
-                return false;
-            }
-        });
+    /** Deletes records side by side. Returns the names of those that have a guard or have changed since they were read. */
+    Set<Name> deleteUnchanged(List<Stored> records) {
+        List<Stored> free =
+                records.stream().filter(each -> each.guard().equals(Guard.NONE)).toList();
+        Iterator<Boolean> applied = call(() -> new ParallelWrites<>(ConditionalResult::applied)
+                        .run(free, Stored::bytes, each -> compareAndSet(leased(), each.emptied())))
+                .iterator();
+        placement.confirm();
+        Set<Name> left = records.stream().map(Stored::name).collect(Collectors.toCollection(LinkedHashSet::new));
+        free.stream().filter(any -> applied.next()).forEach(deleted -> left.remove(deleted.name()));
+        return left;
     }
 
     private Stored leniently(Keyspace home, Item item) {
@@ -406,11 +397,6 @@ final class CacheStore {
                 .put(prefix)
                 .put(id)
                 .array();
-    }
-
-    private static <T> Stream<List<T>> batches(List<T> all, int size) {
-        return IntStream.iterate(0, from -> from < all.size(), from -> from + size)
-                .mapToObj(from -> all.subList(from, Math.min(all.size(), from + size)));
     }
 
     private <T> T await(Supplier<CompletionStage<T>> operation) {

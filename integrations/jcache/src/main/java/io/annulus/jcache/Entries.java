@@ -1,6 +1,8 @@
 package io.annulus.jcache;
 
 import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -41,6 +43,7 @@ final class Entries<K, V> {
     private final Expiry expiry;
     private final Turns turns;
     private final Names names;
+    private final BlindWrites blind;
     private final Set<ByteBuffer> extending = ConcurrentHashMap.newKeySet();
 
     Entries(
@@ -58,6 +61,7 @@ final class Entries<K, V> {
         this.expiry = new Expiry(configuration.getExpiryPolicyFactory().create(), store::nowMillis);
         this.turns = new Turns(store);
         this.names = new Names(store, turns, serializer);
+        this.blind = new BlindWrites(store, expiry, statistics);
     }
 
     Integration<K, V> integration() {
@@ -66,6 +70,20 @@ final class Entries<K, V> {
 
     Turns turns() {
         return turns;
+    }
+
+    BlindWrites blind() {
+        return blind;
+    }
+
+    /** Whether no code of the application sees a put or a removal. */
+    boolean isUnobserved() {
+        return !integration.hasWriter() && listeners.isEmpty() && Expiry.isStandard(expiry.policy());
+    }
+
+    /** Whether a record has a value that a reader would get. */
+    boolean isLive(Stored stored) {
+        return slotOf(null, stored).existed;
     }
 
     Name nameOf(K key) {
@@ -170,9 +188,9 @@ final class Entries<K, V> {
     void put(K key, V value) {
         Name name = nameOf(key);
         try (Turn turn = turns.enter(name)) {
-            boolean isUnobserved =
-                    !integration.hasWriter() && listeners.isEmpty() && Expiry.isStandard(expiry.policy());
-            if (!isUnobserved || turn.hold().isPresent() || !overwrite(name, value)) {
+            if (!isUnobserved()
+                    || turn.hold().isPresent()
+                    || !blind.put(List.of(Map.entry(name, encode(name, value)))).get(0)) {
                 apply(key, turn, Kind.BLIND, slot -> {
                     slot.setValue(value);
                     return value;
@@ -220,27 +238,6 @@ final class Entries<K, V> {
         integration.close();
         expiry.close();
         store.near().ifPresent(NearCache::invalidateAll);
-    }
-
-    /** Puts without a read. The record's TTL is chosen beforehand, so this declines an entry that needs another TTL, and a guarded one. */
-    private boolean overwrite(Name name, V value) {
-        long startNanos = System.nanoTime();
-        store.refresh();
-        Stored created = Stored.absent(name).with(Optional.of(encode(name, value)), expiry.afterCreation());
-        boolean keepsExpiry = expiry.policy().getExpiryForUpdate() == null;
-        boolean isStored = created.expiryMillis() != 0
-                && store.update(name, created.expiryMillis(), before -> {
-                    boolean inherits =
-                            keepsExpiry && before.value().isPresent() && before.expiryMillis() > store.nowMillis();
-                    return Optional.of(inherits ? created.with(created.value(), before.expiryMillis()) : created)
-                            .filter(next -> next.expiryMillis() == created.expiryMillis()
-                                    || next.expiryMillis() < created.expiryMillis()
-                                            && created.expiryMillis() != Stored.NEVER);
-                });
-        if (isStored) {
-            statistics.put(System.nanoTime() - startNanos);
-        }
-        return isStored;
     }
 
     private boolean callsOut(Slot<K, V> slot, Kind kind) {

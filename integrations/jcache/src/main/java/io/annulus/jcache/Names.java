@@ -26,6 +26,7 @@ final class Names {
     private final CacheStore store;
     private final Turns turns;
     private final Serializer serializer;
+    private final KnownNames known = new KnownNames();
     private final Map<ByteBuffer, List<Name>> former = new ConcurrentHashMap<>();
 
     /** Set by the caller that surveyed, read by all. */
@@ -59,17 +60,26 @@ final class Names {
 
     /** @throws CacheException if equal keys might get different names */
     Name of(Object key) {
-        byte[] bytes = serializer.encode(Objects.requireNonNull(key, "key"));
-        if (!Serializer.isObject(bytes)) {
-            return store.nameOf(bytes);
+        Name name = known.find(Objects.requireNonNull(key, "key")).orElseGet(() -> compute(key));
+        if (name.id().get(0) != Name.CANONICAL) {
+            return name;
         }
-        Name name = canonical(key, bytes);
         if (!isSurveyed) {
             survey();
         }
         if (former.containsKey(name.id())) {
             move(name);
         }
+        return name;
+    }
+
+    private Name compute(Object key) {
+        byte[] bytes = serializer.encode(key);
+        if (!Serializer.isObject(bytes)) {
+            return store.nameOf(bytes);
+        }
+        Name name = canonical(key, bytes);
+        known.offer(key, name);
         return name;
     }
 

@@ -2,10 +2,15 @@ package io.annulus.jcache;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import javax.cache.Cache;
 import javax.cache.configuration.MutableConfiguration;
 import javax.cache.expiry.CreatedExpiryPolicy;
@@ -25,6 +30,57 @@ class PutsTest {
 
         assertEquals(List.of("update jcache", "update jcache"), ring.requests);
         assertEquals(2, ring.cache(1).get("k"));
+    }
+
+    @Test
+    void aBatchTakesFarLessTimeThanItsEntriesOneByOne() {
+        Cache<Object, Object> cache = ring.cache(0);
+        Map<Integer, Integer> rows = IntStream.range(0, 300).boxed().collect(Collectors.toMap(i -> i, i -> -i));
+        cache.put("first", 0);
+        long oneByOne = millisOf(() -> IntStream.range(0, 50).forEach(i -> cache.put(i, i)));
+
+        assertTrue(millisOf(() -> cache.putAll(rows)) < oneByOne);
+        assertEquals(rows, ring.cache(1).getAll(rows.keySet()));
+        assertTrue(millisOf(() -> cache.removeAll(rows.keySet())) < oneByOne);
+        assertEquals(Map.of(), ring.cache(2).getAll(rows.keySet()));
+    }
+
+    @Test
+    void aBatchWaitsForTheHolderOfOneEntry() {
+        Cache<Object, Object> cache = ring.cache(0);
+        Cache<Object, Object> other = ring.cache(1);
+        Map<Map<String, String>, Runnable> batches = new LinkedHashMap<>();
+        batches.put(Map.of("a", "put", "k", "put"), () -> cache.putAll(Map.of("a", "put", "k", "put")));
+        batches.put(Map.of(), () -> cache.removeAll(Set.of("a", "k", "absent")));
+
+        batches.forEach((expected, batch) -> {
+            CompletableFuture<Void> holder = ring.host.start(() -> other.invoke("k", (entry, none) -> {
+                ring.host.pass(1_000);
+                entry.setValue("processed");
+                return null;
+            }));
+            ring.host.pass(500);
+            batch.run();
+            holder.join();
+
+            assertEquals(expected, other.getAll(Set.of("a", "k")));
+        });
+    }
+
+    @Test
+    void ofEqualArraysInABatchTheLastCounts() {
+        Map<byte[], Integer> rows = new LinkedHashMap<>();
+        IntStream.range(0, 5).forEach(i -> rows.put(new byte[] {7}, i));
+
+        ring.cache(0).putAll(rows);
+
+        assertEquals(4, ring.cache(1).get(new byte[] {7}));
+    }
+
+    private long millisOf(Runnable calls) {
+        long before = ring.host.uptimeMillis();
+        calls.run();
+        return ring.host.uptimeMillis() - before;
     }
 
     @Test
