@@ -65,6 +65,20 @@ class FeedTest {
     }
 
     @Test
+    void aFollowerGetsAChangeWithoutWaitingForItsNextPoll() {
+        List<String> followed = new ArrayList<>();
+        handles.get(0).follow(cursor, (key, now) -> followed.add(text(key)));
+
+        for (int i = 0; i < 10; i++) {
+            cluster.runMillis(317);
+            cluster.await(handles.get(1).put(bytes("k" + i), bytes("1"), WriteOptions.all()));
+            cluster.runMillis(20);
+
+            assertEquals(i + 1, followed.size());
+        }
+    }
+
+    @Test
     void keptSubscriptionsGetWhatChangedWhileTheyHadNoHandle() {
         List<String> watched = new ArrayList<>();
         List<String> followed = new ArrayList<>();

@@ -5,6 +5,7 @@ import io.annulus.api.feed.Changes;
 import io.annulus.api.feed.FeedCursor;
 import io.annulus.api.ring.Token;
 import io.annulus.replication.node.context.KeyspaceState;
+import io.annulus.spi.runtime.Cancellable;
 import io.annulus.spi.text.EscapedLog;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -18,6 +19,12 @@ import org.slf4j.LoggerFactory;
 public final class FeedFollower extends Listening {
     private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(FeedFollower.class));
     private static final int IDLE_MILLIS = 100;
+    /** The least time from one poll to the next that news starts, so that a busy feed is still read in pages. */
+    private static final int LEAST_MILLIS = 5;
+
+    /** A poll's cost grows with the ring, and so does that time. */
+    private static final int MEMBERS_PER_MILLI = 10;
+
     private static final int REMEMBERED_KEYS = 4_096;
 
     private final Function<FeedCursor, CompletionStage<Changes>> feed;
@@ -27,6 +34,11 @@ public final class FeedFollower extends Listening {
     private final Map<Token, Long> tags = new LinkedHashMap<>();
 
     private FeedCursor cursor;
+    private long polledNanos;
+    private boolean hasNews;
+
+    /** Present between two polls if the first has read to the end. */
+    private Optional<Cancellable> idle = Optional.empty();
 
     /** Set by the callback whose listener failed at a gap, before the event loop goes on. */
     private Optional<Runnable> failure = Optional.empty();
@@ -51,11 +63,35 @@ public final class FeedFollower extends Listening {
             return;
         }
         FeedCursor from = cursor;
+        polledNanos = node.now();
+        hasNews = false;
         deliver(feed.apply(from), changes -> tell(changes, from), changes -> {
             failure.ifPresent(Runnable::run);
             cursor = changes.map(Changes::next).orElse(from);
-            node.after(changes.map(page -> page.hasMore() ? 0 : IDLE_MILLIS).orElse(RETRY_MILLIS), this::step);
+            if (changes.filter(page -> !page.hasMore()).isPresent()) {
+                rest();
+            } else {
+                node.after(changes.isPresent() ? 0 : RETRY_MILLIS, this::step);
+            }
         });
+    }
+
+    /** A member has logged a change that the last poll may have missed. */
+    void wake() {
+        hasNews = true;
+        idle.ifPresent(timer -> {
+            timer.cancel();
+            rest();
+        });
+    }
+
+    private void rest() {
+        long leastMillis = LEAST_MILLIS + node.ring().members().size() / MEMBERS_PER_MILLI;
+        long millis = hasNews ? Math.max(0, leastMillis - node.millisSince(polledNanos)) : IDLE_MILLIS;
+        idle = Optional.of(node.after(Math.min(IDLE_MILLIS, millis), () -> {
+            idle = Optional.empty();
+            step();
+        }));
     }
 
     private void tell(Changes changes, FeedCursor from) {

@@ -26,9 +26,15 @@ final class FeedWaits {
 
     private final NodeContext node;
     private final Map<String, Wait> waits = new HashMap<>();
+    private Runnable news = () -> {};
 
     FeedWaits(NodeContext node) {
         this.node = node;
+    }
+
+    /** Sets what runs when a probe has found something for the follower. */
+    void onNews(Runnable listener) {
+        news = listener;
     }
 
     /** Moves the positions of a poll past the entries that probes have skipped, and returns the members that it need not ask. */
@@ -101,7 +107,9 @@ final class FeedWaits {
             reply.filter(page -> page.status() == ReplicaStatus.DONE && page.storeId() == from.storeId())
                     .ifPresent(page -> {
                         reached = page.next();
-                        if (!page.more() && isWanted && !node.isClosed()) {
+                        if (page.more()) {
+                            news.run();
+                        } else if (isWanted && !node.isClosed()) {
                             probe(millis());
                         }
                     });

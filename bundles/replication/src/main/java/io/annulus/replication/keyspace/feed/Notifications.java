@@ -70,13 +70,14 @@ public final class Notifications implements Subscriptions {
     @Override
     public Subscription follow(FeedCursor cursor, KeyListener listener) {
         requireFeed(cursor);
-        Optional<FeedWaits> waits = Optional.of(new FeedWaits(caller.node()));
-        return new FeedFollower(
-                        subscriber(listener),
-                        from -> catchUp(listener, from).orElseGet(() -> poll(from, waits)),
-                        cursor,
-                        !caller.merging().isAsked())
-                .start();
+        FeedWaits waits = new FeedWaits(caller.node());
+        FeedFollower follower = new FeedFollower(
+                subscriber(listener),
+                from -> catchUp(listener, from).orElseGet(() -> poll(from, Optional.of(waits))),
+                cursor,
+                !caller.merging().isAsked());
+        waits.onNews(follower::wake);
+        return follower.start();
     }
 
     public CompletionStage<Changes> changes(FeedCursor cursor) {
