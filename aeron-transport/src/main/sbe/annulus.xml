@@ -2,7 +2,8 @@
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" package="io.annulus.transport.sbe" id="1" version="0"
                    semanticVersion="0.1" description="Messages between nodes" byteOrder="littleEndian">
   <!-- One message a verb. A reader refuses every schema version above its own. Constants of enums are never renumbered.
-       BriefBallotRequest, ReserveWrite and ReserveBallot are coded with the flyweights of BallotRequest, and PurgedReply with those of PurgedRequest. -->
+       BriefBallotRequest, ReserveWrite and ReserveBallot are coded with the flyweights of BallotRequest, PurgedReply with those of PurgedRequest,
+       and ClientScanRequest with those of ScanRequest. -->
   <types>
     <composite name="messageHeader">
       <type name="blockLength" primitiveType="uint16"/>
@@ -664,6 +665,18 @@
   </sbe:message>
 
   <sbe:message name="ScanRequest" id="56" description="An owner is asked for a page of an iteration">
+    <field name="requestId" id="1" type="int64"/>
+    <field name="ringEpoch" id="2" type="int64"/>
+    <field name="firstHigh" id="3" type="int64"/>
+    <field name="firstLow" id="4" type="int64"/>
+    <field name="lastHigh" id="5" type="int64"/>
+    <field name="lastLow" id="6" type="int64"/>
+    <field name="outlines" id="7" type="Flag"/>
+    <data name="keyspace" id="8" type="Text"/>
+    <data name="afterKey" id="9" type="Blob"/>
+  </sbe:message>
+
+  <sbe:message name="ClientScanRequest" id="250" description="A client waits for the page. From feature level 5 on">
     <field name="requestId" id="1" type="int64"/>
     <field name="ringEpoch" id="2" type="int64"/>
     <field name="firstHigh" id="3" type="int64"/>

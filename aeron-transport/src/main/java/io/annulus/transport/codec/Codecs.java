@@ -70,6 +70,7 @@ final class Codecs {
             case HASH_REPLY -> BackupCodec.hashReply();
             case OUTLINE_REQUEST -> new ScanCodec.OfOutlineRequest();
             case SCAN_REQUEST -> new ScanCodec.OfScanRequest();
+            case CLIENT_SCAN_REQUEST -> new ScanCodec.OfClientScanRequest();
             case FEED_SLICE_REQUEST -> new ScanCodec.OfFeedSliceRequest();
             case FEED_POSITION_REPLY -> ScanCodec.feedPositionReply();
             case PAGE_REPLY -> new ScanCodec.OfPageReply();

@@ -1,6 +1,7 @@
 package io.annulus.transport.codec;
 
 import io.annulus.api.ring.Token;
+import io.annulus.spi.message.ClientScanRequest;
 import io.annulus.spi.message.FeedPositionReply;
 import io.annulus.spi.message.FeedSliceRequest;
 import io.annulus.spi.message.OutlineRequest;
@@ -8,6 +9,7 @@ import io.annulus.spi.message.PageReply;
 import io.annulus.spi.message.ScanRequest;
 import io.annulus.spi.message.TimeLeft;
 import io.annulus.spi.storage.Entry;
+import io.annulus.transport.sbe.ClientScanRequestEncoder;
 import io.annulus.transport.sbe.FeedPositionReplyDecoder;
 import io.annulus.transport.sbe.FeedPositionReplyEncoder;
 import io.annulus.transport.sbe.FeedSliceRequestDecoder;
@@ -109,6 +111,34 @@ final class ScanCodec {
                     afterKey,
                     new Token(decoder.lastHigh(), decoder.lastLow()),
                     payload.isSet(decoder.outlines()));
+        }
+    }
+
+    static final class OfClientScanRequest extends Codec<ClientScanRequest, ScanRequestEncoder, ScanRequestDecoder> {
+
+        private final OfScanRequest fields = new OfScanRequest();
+
+        OfClientScanRequest() {
+            super(
+                    ClientScanRequest.class,
+                    ClientScanRequestEncoder.TEMPLATE_ID,
+                    new ScanRequestEncoder(),
+                    new ScanRequestDecoder());
+        }
+
+        @Override
+        long variableBytes(ClientScanRequest message) {
+            return fields.variableBytes(message.request());
+        }
+
+        @Override
+        void encode(ClientScanRequest message, ScanRequestEncoder encoder) {
+            fields.encode(message.request(), encoder);
+        }
+
+        @Override
+        ClientScanRequest decode(ScanRequestDecoder decoder, Payload payload) throws MalformedMessageException {
+            return new ClientScanRequest(fields.decode(decoder, payload));
         }
     }
 

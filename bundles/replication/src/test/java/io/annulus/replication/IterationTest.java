@@ -17,11 +17,14 @@ import io.annulus.api.bulk.Item;
 import io.annulus.api.cluster.MemberStatus;
 import io.annulus.api.ring.Token;
 import io.annulus.api.version.Dot;
+import io.annulus.simulator.SimulatedNode;
+import io.annulus.spi.loop.Budget;
 import io.annulus.spi.version.Stamp;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Test;
 
 /** Iteration over replicas that differ, fail or move. */
@@ -73,6 +76,21 @@ class IterationTest {
         List.of(0, 31, 32).forEach(arc -> put(PurgeFixture.keys(arc, 1).get(0)));
         assertEquals(List.of("a", "a"), values(Cursor.slice(0, 2)));
         assertEquals(List.of(""), values(Cursor.slice(1, 2).keysOnly()));
+    }
+
+    @Test
+    void aClientsIterationDoesNotWaitForTheBudgetOfBackgroundWork() {
+        cluster = Cluster.current(3);
+        put(KEY);
+        for (SimulatedNode node : cluster.nodes) {
+            node.run(() -> node.loop().background().spend(Budget.Job.SCANS, 100 << 20));
+        }
+
+        CompletionStage<Chunk<Item>> page = keyspace().iterate(Cursor.start(), ReadOptions.all());
+        cluster.runMillis(100);
+
+        assertTrue(page.toCompletableFuture().isDone());
+        assertEquals(1, cluster.await(page).items().size());
     }
 
     @Test

@@ -52,7 +52,7 @@ public final class Budget {
         ANTI_ENTROPY(2),
         SCRUB(2),
         PURGE(2),
-        /** Backups, exports and iterations. */
+        /** Backups and exports. A client's iteration only counts here. */
         SCANS(8),
         LINKS(8),
         COMPACTION(16);

@@ -174,6 +174,8 @@ public enum Verb {
     HINTED_REPLY(TrafficKind.REQUEST),
     /** A node passes on, or compares, what nodes report of their problems. */
     HEALTH_GOSSIP(TrafficKind.CONTROL),
+    /** An owner is asked for a page of a client's iteration. */
+    CLIENT_SCAN_REQUEST(TrafficKind.BULK),
     ;
 
     private final TrafficKind traffic;

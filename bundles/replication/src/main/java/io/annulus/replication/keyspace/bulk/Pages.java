@@ -35,7 +35,7 @@ public record Pages(NodeContext node, Reads reads, Consensus consensus, RecordFo
     /** The keys that have a live value. */
     public StoreStage<Chunk<Item>> items(Caller caller, Cursor cursor, ReadOptions options) {
         Merging merging = caller.merging();
-        return scan(caller, cursor, options, PageScan::start)
+        return scan(caller, cursor, options, PageScan::startForClient)
                 .mapped(page -> new Chunk<>(
                         page.records().stream()
                                 .map(each -> new Item(

@@ -21,10 +21,13 @@ import io.annulus.replication.quorum.Verdict;
 import io.annulus.replication.quorum.read.GetCommand;
 import io.annulus.replication.quorum.read.Reads;
 import io.annulus.spi.consensus.AcceptorState;
+import io.annulus.spi.message.ClientScanRequest;
+import io.annulus.spi.message.Message;
 import io.annulus.spi.message.PageReply;
 import io.annulus.spi.message.ReplicaStatus;
 import io.annulus.spi.message.ScanRequest;
 import io.annulus.spi.metadata.LostArcs;
+import io.annulus.spi.ring.FeatureLevel;
 import io.annulus.spi.runtime.Completion;
 import io.annulus.spi.storage.Entry;
 import io.annulus.spi.version.CorruptRecordException;
@@ -79,6 +82,7 @@ public final class PageScan extends InFlightOperation {
     private final boolean isByConsensus;
 
     private Cursor cursor;
+    private boolean isOfClient;
     private boolean asksAll;
     private boolean refusesDoubt;
     private Set<NodeId> hiding = Set.of();
@@ -125,6 +129,12 @@ public final class PageScan extends InFlightOperation {
         lastToken = last;
         node.inFlight().begin(this, level.timeoutMillis(), this::abandon);
         ask();
+    }
+
+    /** As {@link #start}, but the owners serve it like a read, and not as background work. */
+    public void startForClient(Cursor from) {
+        isOfClient = true;
+        start(from);
     }
 
     /** As {@link #start}, but it also finds writes that have not reached a quorum, if a reachable owner has them. */
@@ -178,6 +188,12 @@ public final class PageScan extends InFlightOperation {
                             },
                             this::abandon);
         }
+    }
+
+    private Message messageOf(ScanRequest request) {
+        return isOfClient && node.ring().current().orElseThrow().featureLevel() >= FeatureLevel.FIFTH
+                ? new ClientScanRequest(request)
+                : request;
     }
 
     /** A majority does not overlap a W that is less than half of N. */
@@ -248,14 +264,14 @@ public final class PageScan extends InFlightOperation {
             node.ask(
                     owner,
                     Math.max(1, level.timeoutMillis() / TIMEOUT_SHARES),
-                    id -> new ScanRequest(
+                    id -> messageOf(new ScanRequest(
                             id,
                             placement.epoch(),
                             keyspace.wireName(),
                             cursor.first(),
                             cursor.afterKey(),
                             last,
-                            cursor.isKeysOnly()),
+                            cursor.isKeysOnly())),
                     PageReply.class,
                     reply -> onReply(index, reply, ended));
         }

@@ -12,6 +12,7 @@ import io.annulus.replication.replica.LocalReplica;
 import io.annulus.spi.loop.Budget;
 import io.annulus.spi.message.BackupMessage.HashReply;
 import io.annulus.spi.message.BackupMessage.HashRequest;
+import io.annulus.spi.message.ClientScanRequest;
 import io.annulus.spi.message.PageReply;
 import io.annulus.spi.message.ReplicaStatus;
 import io.annulus.spi.message.ScanRequest;
@@ -40,36 +41,48 @@ public final class ScanHandler {
     private final NodeContext node;
     private final LocalReplica local;
     private final ExpiredValues expired;
-    private final Pacer pacer;
+    private final Pacer background;
+
+    /** Never delays a page, but other jobs make room for it. */
+    private final Pacer clients;
+
     private int reading;
 
     public ScanHandler(NodeContext node, LocalReplica local, ExpiredValues expired) {
         this.node = node;
-        this.pacer = new Pacer(node.loop(), node.runtime().time(), Budget.Job.SCANS);
+        this.background = new Pacer(node.loop(), node.runtime().time(), Budget.Job.SCANS);
+        this.clients = new Pacer(node.loop(), node.runtime().time(), Budget.Job.SCANS);
+        clients.setUrgent(true);
         this.local = local;
         this.expired = expired;
     }
 
     public void register(Routes routes) {
-        routes.add(pacer::close);
-        routes.on(Verb.SCAN_REQUEST, ScanRequest.class, this::onRequest);
+        routes.add(background::close);
+        routes.add(clients::close);
+        routes.on(Verb.SCAN_REQUEST, ScanRequest.class, (from, request) -> onRequest(from, request, background));
+        routes.on(
+                Verb.CLIENT_SCAN_REQUEST,
+                ClientScanRequest.class,
+                (from, scan) -> onRequest(from, scan.request(), clients));
         routes.replies(Verb.PAGE_REPLY, PageReply.class, PageReply::requestId);
         routes.on(Verb.HASH_REQUEST, HashRequest.class, this::onHashRequest);
         routes.replies(Verb.HASH_REPLY, HashReply.class, HashReply::requestId);
     }
 
-    private void onRequest(Sender from, ScanRequest request) {
+    private void onRequest(Sender from, ScanRequest request, Pacer pacer) {
         Optional<KeyspaceState> keyspace = node.keyspaces().findOnWire(request.keyspace());
         if (keyspace.isEmpty()) {
             reply(from, request, ReplicaStatus.UNKNOWN_KEYSPACE, false, List.of());
         } else {
             inTurn(
-                    () -> read(from, request, keyspace.get()),
+                    pacer,
+                    () -> read(from, request, keyspace.get(), pacer),
                     () -> reply(from, request, ReplicaStatus.OVERLOADED, false, List.of()));
         }
     }
 
-    private void inTurn(Runnable task, Runnable refused) {
+    private void inTurn(Pacer pacer, Runnable task, Runnable refused) {
         if (reading >= MOST_READING) {
             refused.run();
             return;
@@ -86,7 +99,7 @@ public final class ScanHandler {
     }
 
     /** The status is checked before and after, because the range may be filled or dropped during the scan. */
-    private void read(Sender from, ScanRequest request, KeyspaceState keyspace) {
+    private void read(Sender from, ScanRequest request, KeyspaceState keyspace, Pacer pacer) {
         ReplicaStatus before = status(from, request, keyspace);
         if (!counts(before)) {
             reply(from, request, before, false, List.of());
@@ -174,6 +187,7 @@ public final class ScanHandler {
             reply(from, request, ReplicaStatus.FAILED, 0);
         } else {
             inTurn(
+                    background,
                     () -> hash(from, request, keyspace.get(), arcBits),
                     () -> reply(from, request, ReplicaStatus.OVERLOADED, 0));
         }
@@ -199,7 +213,7 @@ public final class ScanHandler {
                 Completion.of(
                         parts -> {
                             reading--;
-                            pacer.spend(parts.bytesRead());
+                            background.spend(parts.bytesRead());
                             reply(
                                     from,
                                     request,
