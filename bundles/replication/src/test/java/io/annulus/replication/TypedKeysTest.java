@@ -1,6 +1,7 @@
 package io.annulus.replication;
 
 import static io.annulus.replication.Cluster.bytes;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -21,6 +22,7 @@ import io.annulus.spi.message.ReadRequest;
 import io.annulus.spi.message.Verb;
 import io.annulus.spi.message.WriteRequest;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -66,6 +68,18 @@ final class TypedKeysTest {
         assertEquals(1, values.size());
         assertEquals("first", Cluster.text(values.get(0)));
         cluster.settle();
+    }
+
+    @Test
+    void eachReadOfALargeSetGetsItsOwnCurrentElements() {
+        cluster.await(one.set(KEY).add(new byte[5_000]));
+        Arrays.fill(cluster.await(one.set(KEY).get()).get(0), (byte) 1);
+        assertArrayEquals(new byte[5_000], cluster.await(one.set(KEY).get()).get(0));
+        cluster.failure(WrongTypeException.class, one.read(KEY, DataType.MAP, ReadOptions.defaults()));
+
+        cluster.await(two.set(KEY).add(bytes("more")));
+
+        assertEquals(2, cluster.await(one.set(KEY).get()).size());
     }
 
     @Test

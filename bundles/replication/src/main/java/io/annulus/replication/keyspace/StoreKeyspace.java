@@ -32,7 +32,6 @@ import io.annulus.api.type.Change;
 import io.annulus.api.type.DataType;
 import io.annulus.api.type.Field;
 import io.annulus.api.type.Reading;
-import io.annulus.crdt.TypedReads;
 import io.annulus.internal.MapObserver;
 import io.annulus.replication.keyspace.bulk.Batches;
 import io.annulus.replication.keyspace.feed.Notifications;
@@ -246,7 +245,7 @@ public final class StoreKeyspace implements Keyspace, MapObserver.Source {
     public CompletionStage<Reading<List<Field>>> read(byte[] key, DataType type, ReadOptions options) {
         byte[] own = ownKey(key);
         typed.checkType(type);
-        return get(own, options).mapped(found -> TypedReads.reading(own, type, found));
+        return get(own, options).mapped(found -> typed.readings().of(own, type, found));
     }
 
     @Override

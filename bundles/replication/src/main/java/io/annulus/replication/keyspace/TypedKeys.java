@@ -22,6 +22,7 @@ public final class TypedKeys {
     private final NodeContext node;
     private final WriterStore writers;
     private final int mostWaiting;
+    private final LastReading readings = new LastReading();
 
     /** The changes of the keyspace's latest generation, by its wire name. Owned by the event loop. */
     private final Map<String, TypedChanges> changes = new HashMap<>();
@@ -62,6 +63,10 @@ public final class TypedKeys {
         }
         return (keyspace, leftMillis, done) ->
                 changesOf(keyspace.wireName()).submit(key, type, change, read, write, done);
+    }
+
+    LastReading readings() {
+        return readings;
     }
 
     /** A truncation ends all that the node remembers of the keys. */
