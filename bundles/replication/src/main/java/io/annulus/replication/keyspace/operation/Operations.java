@@ -41,6 +41,9 @@ import java.util.function.LongSupplier;
  */
 public final class Operations {
 
+    /** With more in flight, one callback thread that wakes all callers costs the event loop less than waking each. */
+    private static final int FEW_CALLS = 2;
+
     private final NodeContext node;
     private final Admission admission;
     private final LongSupplier discarded;
@@ -314,7 +317,11 @@ public final class Operations {
                 readForIds();
             }
             if (unanswered.remove(this)) {
-                stage.deliver(result);
+                if (unanswered.size() < FEW_CALLS) {
+                    stage.deliverToWaiter(result);
+                } else {
+                    stage.deliver(result);
+                }
             }
             access.ended(this);
         }

@@ -3,6 +3,8 @@ package io.annulus.replication.node.client;
 import io.annulus.internal.task.QueuedCall;
 import io.annulus.internal.task.Waits;
 import io.annulus.spi.health.Callbacks;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -10,6 +12,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 
 /**
@@ -17,7 +20,8 @@ import java.util.function.Function;
  * common pool and never on the event loop. Any thread.
  *
  * <p>When all callback threads of the consumer are blocked, a thread that waits in {@code join} or {@code get} completes the stage
- * itself. So a waiting caller gets its result, or the error of its deadline, whatever callbacks do.
+ * itself. So a waiting caller gets its result, or the error of its deadline, whatever callbacks do. On a quiet node, a thread in {@code join}
+ * does so too if nothing else is chained to the stage, which saves the wake-up of a callback thread.
  *
  * @param <T> what it yields
  */
@@ -25,10 +29,21 @@ public final class StoreStage<T> extends CompletableFuture<T> implements QueuedC
 
     private static final long LOOK_NANOS = 100_000_000L;
 
+    private static final VarHandle WAITER = waiterHandle();
+
     private final Callbacks callbacks;
 
     /** The stage that the store completes: this one, or the one from which it was derived. */
     private final StoreStage<?> source;
+
+    /** The number of stages from the source to this one. */
+    private final int depth;
+
+    /** In a source, the number of stages that were derived from it. Threads that chain at the same time may lose a count. */
+    private volatile int derived;
+
+    /** In a source, a thread in {@link #join} that offers to run the {@link #delivery}. Whoever else removes it has accepted the offer. */
+    private volatile Thread waiter;
 
     /** Completes this stage; set when the outcome is queued, read by waiting threads. */
     private volatile Runnable delivery;
@@ -42,11 +57,22 @@ public final class StoreStage<T> extends CompletableFuture<T> implements QueuedC
     public StoreStage(Callbacks callbacks) {
         this.callbacks = callbacks;
         this.source = this;
+        this.depth = 0;
     }
 
     private StoreStage(StoreStage<?> parent) {
         this.callbacks = parent.callbacks;
         this.source = parent.source;
+        this.depth = parent.depth + 1;
+        source.derived++;
+    }
+
+    private static VarHandle waiterHandle() {
+        try {
+            return MethodHandles.lookup().findVarHandle(StoreStage.class, "waiter", Thread.class);
+        } catch (ReflectiveOperationException e) {
+            throw new AssertionError(e);
+        }
     }
 
     @Override
@@ -107,11 +133,31 @@ public final class StoreStage<T> extends CompletableFuture<T> implements QueuedC
 
     @Override
     public T join() {
+        if (!isDone() && source.derived == depth) {
+            offerToDeliver();
+        }
         try {
             return Waits.get(this, Long.MAX_VALUE);
         } catch (ExecutionException | TimeoutException e) {
             // Throws the failure in the form that join promises.
             return getNow(null);
+        }
+    }
+
+    /** Returns when the outcome is known or the thread is interrupted, but not always with the stage complete. */
+    private void offerToDeliver() {
+        Thread self = Thread.currentThread();
+        if (!WAITER.compareAndSet(source, null, self)) {
+            return;
+        }
+        whenComplete((result, failure) -> LockSupport.unpark(source.waiter));
+        while (source.delivery == null && !isDone() && !self.isInterrupted()) {
+            LockSupport.parkNanos(this, LOOK_NANOS);
+        }
+        if (!WAITER.compareAndSet(source, self, null)) {
+            // Another thread may have chained a callback that blocks.
+            Executor runner = source.derived == depth + 1 ? Runnable::run : callbacks;
+            runner.execute(source.delivery);
         }
     }
 
@@ -145,6 +191,17 @@ public final class StoreStage<T> extends CompletableFuture<T> implements QueuedC
     /** Hands over the result, from the event loop. */
     public void deliver(T result) {
         queue(() -> complete(result));
+    }
+
+    /** As {@link #deliver}, but to a thread in {@link #join} if there is one. That costs the event loop a wake-up for this result alone. */
+    public void deliverToWaiter(T result) {
+        Runnable completion = () -> complete(result);
+        delivery = completion;
+        if (WAITER.getAndSet(this, null) instanceof Thread waiting) {
+            LockSupport.unpark(waiting);
+        } else {
+            callbacks.execute(completion);
+        }
     }
 
     /** Hands over a failure, from the event loop. */
