@@ -80,6 +80,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
@@ -160,7 +161,7 @@ public final class AnnulusNode implements AutoCloseable {
             }
             config.extras().mergeFunctions().forEach(node.replication::offer);
             config.extras().listeners().forEach(node.replication::listen);
-            keys.instances(KeyspaceKeys.FILE).forEach(node::open);
+            node.open(keys.instances(KeyspaceKeys.FILE));
             node.waits.allow(EDIT_SECONDS, () -> !node.replication.isFollowingFiles());
             return node;
         } catch (IOException e) {
@@ -181,11 +182,14 @@ public final class AnnulusNode implements AutoCloseable {
         }
     }
 
-    private void open(String instance, Values values) {
-        KeyspaceDefinition keyspace = LoopThread.await(replication.configureKeyspace(instance, values));
-        keyspace.notices().forEach(LOG::warn);
-        String source = values.source().endsWith(ConfigFile.SUFFIX) ? values.source() : "";
-        LoopThread.await(replication.openKeyspace(keyspace.from(source)).toCompletableFuture());
+    private void open(Map<String, Values> files) {
+        List<KeyspaceDefinition> definitions = new ArrayList<>();
+        LoopThread.await(replication.configureKeyspaces(files)).forEach((instance, keyspace) -> {
+            keyspace.notices().forEach(LOG::warn);
+            String source = files.get(instance).source();
+            definitions.add(keyspace.from(source.endsWith(ConfigFile.SUFFIX) ? source : ""));
+        });
+        replication.openKeyspaces(definitions).forEach(opened -> LoopThread.await(opened.toCompletableFuture()));
     }
 
     /** What ended the start is what its caller hears of. */

@@ -15,9 +15,12 @@ import io.annulus.support.config.Types;
 import io.annulus.support.config.Values;
 import io.annulus.support.config.keys.KeyspaceKeys;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -26,8 +29,11 @@ import java.util.function.Predicate;
 /** Applies and records the {@link History} of each keyspace: all its settings. Owned by the event loop. */
 final class KeyspaceHistories {
 
-    private static final SystemKey<Map<String, String>> KEY =
-            new SystemKey<>("keyspace-settings", Map.of(), HistoryCodec::decode, HistoryCodec::encode);
+    private static final SystemKey<SortedMap<String, String>> KEY = new SystemKey<>(
+            "keyspace-settings",
+            Collections.emptySortedMap(),
+            bytes -> new TreeMap<>(HistoryCodec.decode(bytes)),
+            HistoryCodec::encode);
 
     /** R and W of a file in the first release, whatever N was. */
     private static final String FIRST_QUORUM = "2";
@@ -37,7 +43,7 @@ final class KeyspaceHistories {
     private final Predicate<String> isOfAProgram;
 
     /** By {@code KEYSPACE/KEY}. */
-    private final SystemValue<Map<String, String>> recorded;
+    private final SystemValue<SortedMap<String, String>> recorded;
 
     /** The file that each keyspace was last recorded from in this run. */
     private final Map<String, String> instances = new TreeMap<>();
@@ -90,10 +96,34 @@ final class KeyspaceHistories {
     }
 
     /**
-     * Records the settings. That must be durable before a keyspace is created, or it would count as one of the first release. An existing
+     * Records the settings in one write. That must be durable before a keyspace is created, or it would count as one of the first release. An existing
      * keyspace opens even if the disk is full; the next call writes the record.
+     *
+     * @param keyspaces by the NAME in their files' names, as is the result
      */
-    CompletableFuture<KeyspaceDefinition> record(String instance, KeyspaceDefinition keyspace) {
+    CompletableFuture<Map<String, KeyspaceDefinition>> record(Map<String, KeyspaceDefinition> keyspaces) {
+        SortedMap<String, String> next = new TreeMap<>(recorded.current());
+        keyspaces.forEach((instance, keyspace) -> note(instance, keyspace, next));
+        if (keyspaces.isEmpty()
+                || next.equals(recorded.current()) && recorded.failure().isEmpty()) {
+            return CompletableFuture.completedFuture(keyspaces);
+        }
+        CompletableFuture<Map<String, KeyspaceDefinition>> done = new CompletableFuture<>();
+        recorded.store(next, Completion.of(name -> done.complete(keyspaces), failure -> {
+            if (keyspaces.values().stream()
+                    .allMatch(each -> modes.apply(each.settings().name()).isPresent())) {
+                Map<String, KeyspaceDefinition> noted = new HashMap<>(keyspaces);
+                noted.replaceAll((instance, each) -> each.with("The settings of keyspace '"
+                        + each.settings().name() + "' were not recorded: " + failure.getMessage()));
+                done.complete(noted);
+            } else {
+                done.completeExceptionally(failure);
+            }
+        }));
+        return done;
+    }
+
+    private void note(String instance, KeyspaceDefinition keyspace, Map<String, String> next) {
         KeyspaceSettings settings = keyspace.settings();
         instances.put(settings.name(), instance);
         Values values = keyspace.rules()
@@ -104,21 +134,7 @@ final class KeyspaceHistories {
                 .with(KeyspaceKeys.WRITES, Integer.toString(settings.writes()));
         Map<String, String> inUse = new TreeMap<>();
         KeyspaceKeys.FILE.settings().forEach(setting -> inUse.put(setting.key(), values.text(setting)));
-        Map<String, String> next = new TreeMap<>(recorded.current());
         history(settings.name()).next(inUse).forEach((key, value) -> next.put(settings.name() + "/" + key, value));
-        if (next.equals(recorded.current()) && recorded.failure().isEmpty()) {
-            return CompletableFuture.completedFuture(keyspace);
-        }
-        CompletableFuture<KeyspaceDefinition> done = new CompletableFuture<>();
-        recorded.store(next, Completion.of(name -> done.complete(keyspace), failure -> {
-            if (modes.apply(settings.name()).isPresent()) {
-                done.complete(keyspace.with("The settings of keyspace '" + settings.name() + "' were not recorded: "
-                        + failure.getMessage()));
-            } else {
-                done.completeExceptionally(failure);
-            }
-        }));
-        return done;
     }
 
     /** The values that each keyspace was last configured with, by keyspace and key. */
@@ -169,11 +185,9 @@ final class KeyspaceHistories {
     private History history(String keyspace) {
         String prefix = keyspace + "/";
         Map<String, String> own = new TreeMap<>();
-        recorded.current().forEach((key, value) -> {
-            if (key.startsWith(prefix)) {
-                own.put(key.substring(prefix.length()), value);
-            }
-        });
+        recorded.current()
+                .subMap(prefix, prefix + Character.MAX_VALUE)
+                .forEach((key, value) -> own.put(key.substring(prefix.length()), value));
         Optional<String> mode = modes.apply(keyspace);
         // Without a record it is of the first release, unless this is its first file.
         History history =

@@ -14,12 +14,14 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.Executor;
 
 /**
  * The mode of each keyspace that this node has ever served, and who said so first. Records of one mode are no records of the other,
@@ -46,7 +48,10 @@ final class KeyspaceModes {
         }
     }
 
+    private record Claim(String keyspace, Optional<Known> before, Completion<String> completion) {}
+
     private final SystemValue<Map<String, Known>> stored;
+    private final List<Claim> unstored = new ArrayList<>();
     private final Map<String, Known> known = new TreeMap<>();
 
     /** When those were noted that were in this life, by the monotonic clock. */
@@ -112,7 +117,7 @@ final class KeyspaceModes {
                 || Generation.of(node.ring().agreed(), name).cause() != Generation.Cause.TRUNCATED;
     }
 
-    /** Notes the mode of a keyspace that has no records of another; completes once that is on the disk. */
+    /** Notes the mode of a keyspace that has no records of another; completes once {@link #storeClaims} has put that on the disk. */
     void claim(KeyspaceDefinition definition, long nowNanos, Completion<String> completion) {
         String name = definition.settings().name();
         if (known.containsKey(name) && objectionTo(definition).isEmpty()) {
@@ -122,10 +127,31 @@ final class KeyspaceModes {
         Optional<Known> before = Optional.ofNullable(
                 known.put(name, new Known(definition.settings().mode().text(), definition.source())));
         noted.put(name, nowNanos);
-        stored.store(new TreeMap<>(known), Completion.of(completion::onResult, failure -> {
-            before.ifPresentOrElse(mode -> known.put(name, mode), () -> known.remove(name));
-            completion.onFailure(failure);
-        }));
+        unstored.add(new Claim(name, before, completion));
+    }
+
+    /**
+     * Stores all claims so far in one write.
+     *
+     * @param completing runs the task that completes them
+     */
+    void storeClaims(Executor completing) {
+        if (unstored.isEmpty()) {
+            return;
+        }
+        List<Claim> claims = List.copyOf(unstored);
+        unstored.clear();
+        stored.store(
+                new TreeMap<>(known),
+                Completion.of(
+                        any -> completing.execute(
+                                () -> claims.forEach(claim -> claim.completion().onResult(claim.keyspace()))),
+                        failure -> completing.execute(() -> claims.forEach(claim -> undo(claim, failure)))));
+    }
+
+    private void undo(Claim claim, Throwable failure) {
+        known.compute(claim.keyspace(), (name, mode) -> claim.before().orElse(null));
+        claim.completion().onFailure(failure);
     }
 
     private static String named(String source) {

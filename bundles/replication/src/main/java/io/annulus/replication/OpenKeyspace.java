@@ -387,6 +387,8 @@ final class OpenKeyspace {
                                     endPreparation();
                                 } else {
                                     claim(wanted);
+                                    // The update stores the claim.
+                                    means.changed().accept(this);
                                 }
                             },
                             this::failPreparation));

@@ -112,8 +112,8 @@ final class OpenKeyspaces implements LocalKeyspaces {
                     "Keyspace '" + name + "' is configured twice. Remove one of its annulus.keyspace-*.cfg files."));
         } else {
             open.computeIfAbsent(name, any -> new OpenKeyspace(means, name)).configure(file, opened);
-            update(List.of(open.get(name)));
             keeper.onFile();
+            update(List.of(open.get(name)));
         }
     }
 
@@ -128,8 +128,8 @@ final class OpenKeyspaces implements LocalKeyspaces {
                                 .isPresent());
         keyspace.ifPresent(found -> {
             found.replaceFile(next);
-            update(List.of(found));
             keeper.onFile();
+            update(List.of(found));
         });
         return keyspace.isPresent();
     }
@@ -152,23 +152,29 @@ final class OpenKeyspaces implements LocalKeyspaces {
         update(open.values());
     }
 
-    /** A keyspace that reports a change while it is being updated is updated again afterwards. */
     private void update(Collection<OpenKeyspace> keyspaces) {
-        if (node.isClosed()) {
-            return;
-        }
-        outdated.addAll(keyspaces);
-        if (isUpdating) {
+        together(() -> outdated.addAll(keyspaces));
+    }
+
+    /**
+     * Runs changes of any number of keyspaces, and then does once what costs as much as all keyspaces do. A keyspace that reports a change while
+     * it is being updated is updated again afterwards.
+     */
+    void together(Runnable changes) {
+        if (isUpdating || node.isClosed()) {
+            changes.run();
             return;
         }
         isUpdating = true;
         try {
+            changes.run();
             while (!outdated.isEmpty()) {
                 outdated.remove().update();
             }
         } finally {
             isUpdating = false;
         }
+        means.modes().storeClaims(this::together);
         publish();
         keeper.look();
         listeners.forEach(Runnable::run);
@@ -179,8 +185,9 @@ final class OpenKeyspaces implements LocalKeyspaces {
         List<Problem> found = open.values().stream()
                 .flatMap(keyspace -> keyspace.problems().stream())
                 .toList();
+        Set<Problem> before = Set.copyOf(problems);
         found.stream()
-                .filter(problem -> !problems.contains(problem))
+                .filter(problem -> !before.contains(problem))
                 .forEach(problem -> LOG.warn("{}", problem.message()));
         problems = found;
         waits = open.values().stream()

@@ -26,8 +26,13 @@ import io.annulus.spi.runtime.Cancellable;
 import io.annulus.spi.runtime.Completion;
 import io.annulus.support.config.Values;
 import io.annulus.support.config.keys.ClientKeys;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -92,17 +97,38 @@ public final class Replication {
      * @return completes on the event loop; fails with {@link IllegalArgumentException} if the configuration is refused
      */
     public CompletableFuture<KeyspaceDefinition> configureKeyspace(String instance, Values values) {
-        return CompletableFuture.supplyAsync(() -> histories.apply(instance, values), node.loop()::execute)
-                .thenComposeAsync(keyspace -> record(instance, keyspace), node.loop()::execute);
+        return configureKeyspaces(Map.of(instance, values)).thenApply(all -> all.get(instance));
     }
 
-    private CompletableFuture<KeyspaceDefinition> record(String instance, KeyspaceDefinition keyspace) {
-        String name = keyspace.settings().name();
-        boolean isRefused = modes.objectionTo(keyspace).isPresent() && !modes.mayChange(name, node);
-        // A file that is not obeyed for its mode, or refused as a duplicate, must not rewrite the history.
-        return isRefused || keyspaces.hasFile(name) && histories.isOfAnotherFile(name, instance)
-                ? CompletableFuture.completedFuture(keyspace)
-                : histories.record(instance, keyspace);
+    /** As {@link #configureKeyspace} for many files, which share one write. The result has their order. */
+    public CompletableFuture<Map<String, KeyspaceDefinition>> configureKeyspaces(Map<String, Values> files) {
+        return CompletableFuture.supplyAsync(() -> apply(files), node.loop()::execute)
+                .thenComposeAsync(this::record, node.loop()::execute);
+    }
+
+    private Map<String, KeyspaceDefinition> apply(Map<String, Values> files) {
+        Map<String, KeyspaceDefinition> all = new LinkedHashMap<>();
+        files.forEach((instance, values) -> all.put(instance, histories.apply(instance, values)));
+        return all;
+    }
+
+    /** A file that is not obeyed for its mode, or refused as a duplicate, must not rewrite the history. */
+    private CompletableFuture<Map<String, KeyspaceDefinition>> record(Map<String, KeyspaceDefinition> all) {
+        Map<String, KeyspaceDefinition> obeyed = new HashMap<>();
+        Set<String> names = new HashSet<>();
+        all.forEach((instance, keyspace) -> {
+            String name = keyspace.settings().name();
+            boolean isRefused = modes.objectionTo(keyspace).isPresent() && !modes.mayChange(name, node);
+            boolean isDuplicate =
+                    !names.add(name) || keyspaces.hasFile(name) && histories.isOfAnotherFile(name, instance);
+            if (!isRefused && !isDuplicate) {
+                obeyed.put(instance, keyspace);
+            }
+        });
+        return histories.record(obeyed).thenApply(recorded -> {
+            all.putAll(recorded);
+            return all;
+        });
     }
 
     /**
@@ -111,9 +137,20 @@ public final class Replication {
      * IllegalArgumentException} when the keyspace is configured twice, or certainly has records of another mode.
      */
     public CompletionStage<Keyspace> openKeyspace(KeyspaceDefinition definition) {
-        StoreStage<Keyspace> stage = new StoreStage<>(environment.runtime().callbacksOf(Callbacks.NODE));
-        node.loop().execute(() -> keyspaces.open(definition, Completion.of(stage::deliver, stage::deliverFailure)));
-        return stage;
+        return openKeyspaces(List.of(definition)).get(0);
+    }
+
+    /** As {@link #openKeyspace} for many keyspaces, which share their writes and their vote. */
+    public List<CompletionStage<Keyspace>> openKeyspaces(List<KeyspaceDefinition> definitions) {
+        List<CompletionStage<Keyspace>> stages = new ArrayList<>();
+        List<Runnable> openings = new ArrayList<>();
+        for (KeyspaceDefinition definition : definitions) {
+            StoreStage<Keyspace> stage = new StoreStage<>(environment.runtime().callbacksOf(Callbacks.NODE));
+            stages.add(stage);
+            openings.add(() -> keyspaces.open(definition, Completion.of(stage::deliver, stage::deliverFailure)));
+        }
+        node.loop().execute(() -> keyspaces.together(() -> openings.forEach(Runnable::run)));
+        return stages;
     }
 
     /**

@@ -16,6 +16,7 @@ import io.annulus.spi.ring.RingService;
 import io.annulus.spi.runtime.Cancellable;
 import io.annulus.spi.runtime.Completion;
 import io.annulus.spi.runtime.Sender;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -129,12 +130,11 @@ public final class DefinitionKeeper {
         }
     }
 
-    /** A file of this node has come or changed. */
+    /** A file of this node has come or changed. Call {@link #look} afterwards. */
     public void onFile() {
         fileNanos = node.now();
         hasNewFile = true;
         planned = isBusy ? planned : Work.NONE;
-        look();
     }
 
     /** Whether a file has changed and the comparison with the other members, with all that follows from it, has not ended. */
@@ -299,22 +299,17 @@ public final class DefinitionKeeper {
         AgreedValues values = RetentionSchedule.KEY.isIn(agreed)
                 ? agreed
                 : RetentionSchedule.constant(retention.configured()).addTo(agreed);
-        for (Map.Entry<String, KeyspaceSchema> file : local.undefined().entrySet()) {
-            if (values.all().size() < AgreedValues.MOST
-                    && Definition.of(values, file.getKey()).isEmpty()) {
-                values = Definition.filedAs(file.getValue())
-                        .following(local.defaultsOf(file.getKey()))
-                        .addTo(values, file.getKey());
+        Map<String, Definition> missing = new HashMap<>();
+        local.undefined().forEach((name, terms) -> {
+            if (values.all().size() + missing.size() < AgreedValues.MOST
+                    && Definition.of(values, name).isEmpty()) {
+                missing.put(name, Definition.filedAs(terms).following(local.defaultsOf(name)));
             }
-        }
-        for (Map.Entry<String, Map<String, String>> file :
-                local.missingDefaults().entrySet()) {
-            values = known.of(file.getKey())
-                    .orElseThrow()
-                    .following(file.getValue())
-                    .addTo(values, file.getKey());
-        }
-        return values;
+        });
+        local.missingDefaults()
+                .forEach((name, defaults) ->
+                        missing.put(name, known.of(name).orElseThrow().following(defaults)));
+        return missing.isEmpty() ? values : Definition.KEY.withAll(values, missing);
     }
 
     private Optional<String> pausedKeyspace() {

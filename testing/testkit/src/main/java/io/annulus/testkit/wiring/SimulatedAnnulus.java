@@ -162,8 +162,8 @@ public final class SimulatedAnnulus {
         files.mergeFunctions().forEach(created::offer);
         files.listeners().forEach(created::listen);
         files.configuration().instances(ClientKeys.FILE).values().forEach(created::limit);
-        files.definitions()
-                .forEach(definition -> created.openKeyspace(definition).whenComplete((opened, failure) -> {
+        created.openKeyspaces(files.definitions())
+                .forEach(opening -> opening.whenComplete((opened, failure) -> {
                     if (failure != null) {
                         startFailure = Optional.of(failure);
                     }

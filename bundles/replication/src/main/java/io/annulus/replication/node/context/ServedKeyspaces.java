@@ -33,14 +33,14 @@ public final class ServedKeyspaces {
     public void add(KeyspaceState keyspace) {
         configured.put(keyspace.name(), keyspace);
         names.putIfAbsent(keyspace.name(), Optional.of(keyspace.generation()));
-        index();
+        index(keyspace.name());
     }
 
     public void remove(String name) {
         configured.remove(name);
         held.remove(name);
         replicaOnly.remove(name);
-        index();
+        index(name);
     }
 
     /**
@@ -51,13 +51,13 @@ public final class ServedKeyspaces {
     public void hold(String name, String why) {
         if (held.put(name, why) == null) {
             names.computeIfPresent(name, (any, generation) -> generation.map(ServedGeneration::renewed));
-            index();
+            index(name);
         }
     }
 
     public void release(String name) {
         if (held.remove(name) != null) {
-            index();
+            index(name);
         }
     }
 
@@ -82,13 +82,13 @@ public final class ServedKeyspaces {
     public void suspend(String name) {
         names.getOrDefault(name, Optional.empty()).ifPresent(ServedGeneration::end);
         names.put(name, Optional.empty());
-        index();
+        index(name);
     }
 
     /** Serves a suspended keyspace again, as soon as it is configured. */
     public void resume(String name, Generation generation) {
         names.put(name, Optional.of(new ServedGeneration(name, generation)));
-        index();
+        index(name);
     }
 
     public Optional<KeyspaceState> find(String name) {
@@ -121,15 +121,14 @@ public final class ServedKeyspaces {
                                 .map(keyspace -> keyspace.withFirstOwners(parsed.firstOwners())));
     }
 
-    private void index() {
-        byName.clear();
-        byWireName.clear();
-        configured.forEach((name, keyspace) -> names.get(name)
+    private void index(String name) {
+        Optional.ofNullable(byName.remove(name)).ifPresent(old -> byWireName.remove(old.wireName()));
+        configured(name)
                 .filter(any -> !held.containsKey(name))
-                .map(keyspace::with)
+                .flatMap(keyspace -> names.get(name).map(keyspace::with))
                 .ifPresent(served -> {
                     byName.put(name, served);
                     byWireName.put(served.wireName(), served);
-                }));
+                });
     }
 }
