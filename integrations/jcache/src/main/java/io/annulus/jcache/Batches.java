@@ -24,15 +24,13 @@ import javax.cache.integration.CacheWriterException;
  */
 record Batches<K, V>(Entries<K, V> entries, Integration<K, V> integration) {
 
-    void put(Map<? extends K, ? extends V> values) {
+    void put(Map<? extends K, ? extends V> given) {
+        // A concurrent or weak map may lose keys meanwhile.
+        Map<K, V> values = new LinkedHashMap<>(given);
         if (!integration.hasWriter()) {
             withoutWriter(
                     List.copyOf(values.keySet()),
-                    named -> entries.blind()
-                            .put(named.stream()
-                                    .map(each -> Map.entry(
-                                            each.getKey(), entries.encode(each.getKey(), values.get(each.getValue()))))
-                                    .toList()),
+                    named -> entries.blind().put(named, (name, key) -> entries.encode(name, values.get(key))),
                     key -> entries.put(key, values.get(key)));
             return;
         }
@@ -58,7 +56,7 @@ record Batches<K, V>(Entries<K, V> entries, Integration<K, V> integration) {
     /** @param together changes unobserved entries, and returns which are done */
     private void withoutWriter(
             List<K> keys, Function<List<Map.Entry<Name, K>>, List<Boolean>> together, Consumer<K> alone) {
-        CacheStore.batches(keys).forEach(batch -> {
+        CacheStore.batches(keys, entries.blind().batchKeys()).forEach(batch -> {
             if (!entries.isUnobserved()) {
                 batch.forEach(alone);
                 return;

@@ -1,9 +1,11 @@
 package io.annulus.jcache;
 
+import io.annulus.api.bulk.KeyResult;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
 
 /**
@@ -12,8 +14,15 @@ import java.util.function.Predicate;
  */
 record BlindWrites(CacheStore store, Expiry expiry, Statistics statistics) {
 
+    /** The most that the records of one batch take in memory. */
+    private static final int BATCH_BYTES = 128 << 20;
+
+    int batchKeys() {
+        return Math.max(1, Math.min(KeyResult.MOST_KEYS, BATCH_BYTES / store.mostBytes()));
+    }
+
     /** Puts without a read, and returns which entries were stored. A record's TTL is chosen beforehand, so one that needs another is declined. */
-    List<Boolean> put(List<Map.Entry<Name, byte[]>> values) {
+    <T> List<Boolean> put(List<Map.Entry<Name, T>> values, BiFunction<Name, T, byte[]> encoder) {
         long startNanos = System.nanoTime();
         store.refresh();
         long expiryMillis = expiry.afterCreation();
@@ -22,8 +31,8 @@ record BlindWrites(CacheStore store, Expiry expiry, Statistics statistics) {
         }
         try {
             List<Boolean> stored = store.update(values.stream()
-                    .map(each ->
-                            overwriting(Stored.absent(each.getKey()).with(Optional.of(each.getValue()), expiryMillis)))
+                    .map(each -> overwriting(Stored.absent(each.getKey())
+                            .with(Optional.of(encoder.apply(each.getKey(), each.getValue())), expiryMillis)))
                     .toList());
             long nanos = (System.nanoTime() - startNanos) / values.size();
             stored.stream().filter(Boolean::booleanValue).forEach(any -> statistics.put(nanos));

@@ -118,8 +118,12 @@ final class CacheStore {
     }
 
     static <T> Stream<List<T>> batches(List<T> all) {
-        return IntStream.iterate(0, from -> from < all.size(), from -> from + BATCH_KEYS)
-                .mapToObj(from -> all.subList(from, Math.min(all.size(), from + BATCH_KEYS)));
+        return batches(all, BATCH_KEYS);
+    }
+
+    static <T> Stream<List<T>> batches(List<T> all, int size) {
+        return IntStream.iterate(0, from -> from < all.size(), from -> from + size)
+                .mapToObj(from -> all.subList(from, Math.min(all.size(), from + size)));
     }
 
     /** The cluster's time. */
@@ -197,15 +201,19 @@ final class CacheStore {
                 .toList();
     }
 
+    int mostBytes() {
+        return keyspace().settings().maxValueBytes();
+    }
+
     boolean fits(Stored stored) {
-        return stored.bytes() <= keyspace().settings().maxValueBytes();
+        return stored.bytes() <= mostBytes();
     }
 
     void checkSize(Name name, byte[] value) {
         Stored entry = Stored.absent(name).with(Optional.of(value), Stored.NEVER);
         if (!fits(entry)) {
             throw new CacheException("The entry has " + entry.bytes() + " bytes, but the limit is "
-                    + keyspace().settings().maxValueBytes() + ". It was not stored. Raise maxValueBytes of keyspace '"
+                    + mostBytes() + ". It was not stored. Raise maxValueBytes of keyspace '"
                     + shared.settings().name() + "'.");
         }
     }
@@ -250,7 +258,13 @@ final class CacheStore {
         WriteOptions options = update.untilMillis() == Stored.NEVER
                 ? WriteOptions.defaults().withTtlMillis(placement.limitOf(home).ofPlainPut())
                 : keptUntil(home, update.untilMillis());
-        return home.update(keyOf(update.name()), merge, ReadOptions.defaults(), options);
+        return invalidating(update.name(), home.update(keyOf(update.name()), merge, ReadOptions.defaults(), options));
+    }
+
+    /** The caller may wait for other writes first. */
+    private <T> CompletionStage<T> invalidating(Name name, CompletionStage<T> write) {
+        near.ifPresent(copies -> write.whenComplete((result, failure) -> copies.invalidate(name)));
+        return write;
     }
 
     /** Tries a change once without blocking. Completes with false if another write came between. An empty change writes nothing. */
@@ -299,7 +313,10 @@ final class CacheStore {
         List<Stored> free =
                 records.stream().filter(each -> each.guard().equals(Guard.NONE)).toList();
         Iterator<Boolean> applied = call(() -> new ParallelWrites<>(ConditionalResult::applied)
-                        .run(free, Stored::bytes, each -> compareAndSet(leased(), each.emptied())))
+                        .run(
+                                free,
+                                Stored::bytes,
+                                each -> invalidating(each.name(), compareAndSet(leased(), each.emptied()))))
                 .iterator();
         placement.confirm();
         Set<Name> left = records.stream().map(Stored::name).collect(Collectors.toCollection(LinkedHashSet::new));

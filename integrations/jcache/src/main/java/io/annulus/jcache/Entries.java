@@ -190,7 +190,7 @@ final class Entries<K, V> {
         try (Turn turn = turns.enter(name)) {
             if (!isUnobserved()
                     || turn.hold().isPresent()
-                    || !blind.put(List.of(Map.entry(name, encode(name, value)))).get(0)) {
+                    || !blind.put(List.of(Map.entry(name, value)), this::encode).get(0)) {
                 apply(key, turn, Kind.BLIND, slot -> {
                     slot.setValue(value);
                     return value;

@@ -4,11 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import javax.cache.Cache;
@@ -75,6 +77,28 @@ class PutsTest {
         ring.cache(0).putAll(rows);
 
         assertEquals(4, ring.cache(1).get(new byte[] {7}));
+    }
+
+    @Test
+    void aKeyThatLeavesTheCallersMapMeanwhileKeepsItsValue() {
+        Map<Integer, Integer> rows = new ConcurrentHashMap<>();
+        IntStream.range(0, 200).forEach(i -> rows.put(i, i));
+        ring.beforeNext.put("update jcache", rows::clear);
+
+        ring.cache(0).putAll(rows);
+
+        assertEquals(199, ring.cache(1).get(199));
+    }
+
+    @Test
+    void removingManyKeysReadsOnlyAsManyAtOnceAsFitIfTheyAreLarge() {
+        Cache<Object, Object> cache = ring.cache(0);
+        cache.get("k");
+        ring.requests.clear();
+
+        cache.removeAll(IntStream.range(0, 1_000).boxed().collect(Collectors.toSet()));
+
+        assertEquals(8, Collections.frequency(ring.requests, "getAll jcache"));
     }
 
     private long millisOf(Runnable calls) {
