@@ -14,6 +14,8 @@
 
   <properties>
     <annulus.metatype.skip>false</annulus.metatype.skip>
+    <!-- Consumers' threads wait there. -->
+    <annulus.exempt>io/annulus/replication/node/client/StoreStage.class</annulus.exempt>
   </properties>
 
   <dependencies>

@@ -48,6 +48,19 @@ class StoreStageTest {
     }
 
     @Test
+    void itRunsNoCallbackOfACombinedStage() throws InterruptedException {
+        CompletableFuture<Void> all = CompletableFuture.allOf(stage);
+        CompletableFuture<String> joined = waitingIn(stage::join);
+
+        stage.deliverToWaiter("tea");
+
+        Runnable delivery = callbacks.take();
+        assertFalse(all.isDone());
+        delivery.run();
+        assertEquals("tea", joined.join());
+    }
+
+    @Test
     void itRunsNoMergeFunction() {
         CompletableFuture<Integer> joined = waitingIn(stage.mapped(String::length)::join);
 

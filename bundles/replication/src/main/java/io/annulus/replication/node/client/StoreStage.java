@@ -155,8 +155,10 @@ public final class StoreStage<T> extends CompletableFuture<T> implements QueuedC
             LockSupport.parkNanos(this, LOOK_NANOS);
         }
         if (!WAITER.compareAndSet(source, self, null)) {
-            // Another thread may have chained a callback that blocks.
-            Executor runner = source.derived == depth + 1 ? Runnable::run : callbacks;
+            // Any other callback may block. One of allOf or thenCombine derives no stage from this one.
+            boolean isAlone =
+                    source.derived == depth + 1 && source.getNumberOfDependents() <= 1 && getNumberOfDependents() <= 1;
+            Executor runner = isAlone ? Runnable::run : callbacks;
             runner.execute(source.delivery);
         }
     }
