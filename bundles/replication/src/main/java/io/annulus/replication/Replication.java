@@ -91,16 +91,11 @@ public final class Replication {
     }
 
     /**
-     * Reads the configuration of a keyspace in the light of its history on this node, and records the result. Any thread.
+     * Reads the configurations of keyspaces in the light of their histories on this node, and records the results in one write. Any thread.
      *
-     * @param instance the NAME in the file's name
-     * @return completes on the event loop; fails with {@link IllegalArgumentException} if the configuration is refused
+     * @param files by the NAME in their names, as is the result, which keeps their order
+     * @return completes on the event loop; fails with {@link IllegalArgumentException} if a configuration is refused
      */
-    public CompletableFuture<KeyspaceDefinition> configureKeyspace(String instance, Values values) {
-        return configureKeyspaces(Map.of(instance, values)).thenApply(all -> all.get(instance));
-    }
-
-    /** As {@link #configureKeyspace} for many files, which share one write. The result has their order. */
     public CompletableFuture<Map<String, KeyspaceDefinition>> configureKeyspaces(Map<String, Values> files) {
         return CompletableFuture.supplyAsync(() -> apply(files), node.loop()::execute)
                 .thenComposeAsync(this::record, node.loop()::execute);
@@ -132,15 +127,10 @@ public final class Replication {
     }
 
     /**
-     * Opens a keyspace with this node's configuration of it. The ring's definition overrides that; if there is none, the node proposes
-     * this one, and operations wait for the vote. The stage completes without waiting for other nodes. It fails with {@link
-     * IllegalArgumentException} when the keyspace is configured twice, or certainly has records of another mode.
+     * Opens keyspaces with this node's configuration of them. The ring's definitions override that; the node proposes the missing ones in
+     * one vote, and operations wait for it. A stage completes without waiting for other nodes. It fails with {@link
+     * IllegalArgumentException} when its keyspace is configured twice, or certainly has records of another mode.
      */
-    public CompletionStage<Keyspace> openKeyspace(KeyspaceDefinition definition) {
-        return openKeyspaces(List.of(definition)).get(0);
-    }
-
-    /** As {@link #openKeyspace} for many keyspaces, which share their writes and their vote. */
     public List<CompletionStage<Keyspace>> openKeyspaces(List<KeyspaceDefinition> definitions) {
         List<CompletionStage<Keyspace>> stages = new ArrayList<>();
         List<Runnable> openings = new ArrayList<>();
@@ -156,7 +146,7 @@ public final class Replication {
     /**
      * Replaces this node's configuration of a keyspace while its handles, operations and watches go on. Any thread.
      *
-     * @param served as {@link #openKeyspace} gave it
+     * @param served as {@link #openKeyspaces} gave it
      * @return completes on the event loop; false, with nothing changed, when the keyspace is closed, or its name or mode differs
      */
     public CompletableFuture<Boolean> retuneKeyspace(Keyspace served, KeyspaceDefinition next) {
@@ -231,7 +221,7 @@ public final class Replication {
      * A handle of a keyspace for one more consumer. Consumers share what the node can do in equal parts, as far as they need it.
      * Any thread.
      *
-     * @param served as {@link #openKeyspace} gave it
+     * @param served as {@link #openKeyspaces} gave it
      */
     public Keyspace newHandle(Keyspace served, Client client) {
         return ((StoreKeyspace) served).another(client);

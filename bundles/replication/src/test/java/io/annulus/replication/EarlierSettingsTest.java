@@ -30,15 +30,14 @@ class EarlierSettingsTest {
     void aVariableDoesNotTakeAFileAwayFromItsKeyspace() {
         Cluster cluster = Cluster.of(3, KeyspaceMode.CAUSAL);
         Replication node = cluster.owner(KEY, 0).replication;
-        cluster.await(
-                node.openKeyspace(Host.definition(KeyspaceSettings.of("orders", KeyspaceMode.CAUSAL, 3), "", "")));
+        cluster.await(Host.open(node, Host.definition(KeyspaceSettings.of("orders", KeyspaceMode.CAUSAL, 3), "", "")));
         String pid = "annulus.keyspace~orders";
         Values renamed = new Environment(
                         name -> Optional.of("sales").filter(any -> name.equals("env:ANNULUS_KEYSPACE_ORDERS_NAME")))
                 .apply(KeyspaceKeys.FILE, pid, ConfigFile.missing(pid), Map.of());
 
         String message = cluster.await(
-                node.configureKeyspace("orders", renamed).handle((accepted, refusal) -> String.valueOf(refusal)));
+                Host.configure(node, "orders", renamed).handle((accepted, refusal) -> String.valueOf(refusal)));
 
         assertTrue(message.contains("data is in the keyspace 'orders'"), message);
     }

@@ -47,7 +47,7 @@ class FeedTest {
                 "",
                 "test");
         for (int i = 0; i < 3; i++) {
-            handles.add(cluster.await(cluster.host(i).replication.openKeyspace(definition)));
+            handles.add(cluster.await(Host.open(cluster.host(i).replication, definition)));
         }
         put("before", "0");
         assertEquals(List.of(), poll());

@@ -9,10 +9,12 @@ import io.annulus.simulator.fake.TestMembership;
 import io.annulus.simulator.fake.TestRings;
 import io.annulus.spi.storage.StorageEngine;
 import io.annulus.spi.version.RecordFormat;
+import io.annulus.support.config.Values;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
 
 /** The request path of one life of a node. */
@@ -49,8 +51,16 @@ final class Host {
         this.replication = new Replication(environment);
         replication.start();
         settings.forEach(each -> keyspaces.put(
-                each.name(), replication.openKeyspace(definition(each, "", "")).toCompletableFuture()));
+                each.name(), open(replication, definition(each, "", "")).toCompletableFuture()));
         this.first = settings.get(0).name();
+    }
+
+    static CompletionStage<Keyspace> open(Replication node, KeyspaceDefinition definition) {
+        return node.openKeyspaces(List.of(definition)).get(0);
+    }
+
+    static CompletableFuture<KeyspaceDefinition> configure(Replication node, String instance, Values file) {
+        return node.configureKeyspaces(Map.of(instance, file)).thenApply(all -> all.get(instance));
     }
 
     /** A keyspace without a feed, a TTL or bounded staleness. */

@@ -93,7 +93,7 @@ final class LoneNode {
         replication = new Replication(new Environment(
                 runtime, peers, membership, rings, self.storage(), FORMAT, new TestDots(1, clock::next), config));
         replication.start();
-        replication.openKeyspace(Host.definition(settings, "", ""));
+        Host.open(replication, Host.definition(settings, "", ""));
         path = replication.path;
     }
 

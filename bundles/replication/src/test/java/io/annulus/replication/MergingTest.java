@@ -50,8 +50,8 @@ final class MergingTest {
 
     private final Cluster cluster = Cluster.of(1, KeyspaceMode.CAUSAL);
     private final Replication replication = cluster.host(0).replication;
-    private final Keyspace carts = cluster.await(replication.openKeyspace(
-            Host.definition(KeyspaceSettings.of("carts", KeyspaceMode.CAUSAL, 1), "cart", "")));
+    private final Keyspace carts = cluster.await(
+            Host.open(replication, Host.definition(KeyspaceSettings.of("carts", KeyspaceMode.CAUSAL, 1), "cart", "")));
 
     @Test
     void siblingsAreMergedWhileTheFunctionIsThere() {

@@ -164,12 +164,11 @@ final class StoreKeyspaceTest {
     void aTwinIsRefusedAndAHandleOutlastsItsFile() {
         Host host = cluster.owner(KEY, 0);
         cluster.failure(
-                IllegalArgumentException.class,
-                host.replication.openKeyspace(Host.definition(cluster.settings, "", "")));
+                IllegalArgumentException.class, Host.open(host.replication, Host.definition(cluster.settings, "", "")));
         cluster.await(host.replication.closeKeyspace("ks"));
         cluster.await(keyspace.put(KEY, KEY));
         assertEquals(List.of(cluster.settings), host.replication.annulus().keyspaces());
-        cluster.await(host.replication.openKeyspace(Host.definition(cluster.settings, "", "")));
+        cluster.await(Host.open(host.replication, Host.definition(cluster.settings, "", "")));
         assertTrue(host.replication.annulus().keyspace("ks").isPresent());
         cluster.settle();
     }
@@ -177,15 +176,15 @@ final class StoreKeyspaceTest {
     /** Its table exists without a record of settings, as one of the first release does, which had R = 2. */
     @Test
     void theFirstFileOfAKeyspaceFromTheRingGetsTodaysDefaults() {
-        cluster.await(cluster.host(0)
-                .replication
-                .openKeyspace(Host.definition(KeyspaceSettings.of("orders", KeyspaceMode.CAUSAL, 5), "", "")));
+        cluster.await(Host.open(
+                cluster.host(0).replication,
+                Host.definition(KeyspaceSettings.of("orders", KeyspaceMode.CAUSAL, 5), "", "")));
         cluster.runMillis(5_000);
         Replication later = cluster.host(1).replication;
         assertEquals("the ring", later.annulus().keyspaceSources().get("orders"));
 
-        KeyspaceDefinition file = cluster.await(later.configureKeyspace(
-                "orders", Values.defaults(KeyspaceKeys.FILE, "orders").with(KeyspaceKeys.COPIES, "5")));
+        KeyspaceDefinition file = cluster.await(Host.configure(
+                later, "orders", Values.defaults(KeyspaceKeys.FILE, "orders").with(KeyspaceKeys.COPIES, "5")));
 
         assertEquals(3, file.settings().reads());
         assertEquals(List.of(), file.notices());
@@ -242,7 +241,7 @@ final class StoreKeyspaceTest {
         Host host = cluster.owner(KEY, 0);
         KeyspaceSettings causal = KeyspaceSettings.of("orders", KeyspaceMode.CAUSAL, 3);
         KeyspaceSettings latest = KeyspaceSettings.of("orders", KeyspaceMode.LAST_WRITE_WINS, 3);
-        cluster.await(host.replication.openKeyspace(Host.definition(causal, "", "bundle shop 1.0.0")));
+        cluster.await(Host.open(host.replication, Host.definition(causal, "", "bundle shop 1.0.0")));
         assertEquals(
                 "bundle shop 1.0.0",
                 host.replication.annulus().keyspaceSources().get("orders"));
@@ -254,7 +253,7 @@ final class StoreKeyspaceTest {
         Host restarted = cluster.owner(KEY, 0);
         String refusal = cluster.failure(
                         IllegalArgumentException.class,
-                        restarted.replication.openKeyspace(Host.definition(latest, "", "annulus.keyspace-orders.cfg")))
+                        Host.open(restarted.replication, Host.definition(latest, "", "annulus.keyspace-orders.cfg")))
                 .getMessage();
 
         assertEquals(
@@ -262,7 +261,7 @@ final class StoreKeyspaceTest {
                         + " it was created as causal by bundle shop 1.0.0. Its data is unchanged."
                         + " Set mode = causal, or use another keyspace name.",
                 refusal);
-        cluster.await(restarted.replication.openKeyspace(Host.definition(causal, "", "annulus.keyspace-orders.cfg")));
+        cluster.await(Host.open(restarted.replication, Host.definition(causal, "", "annulus.keyspace-orders.cfg")));
         cluster.settle();
     }
 
@@ -274,14 +273,14 @@ final class StoreKeyspaceTest {
         Host host = cluster.owner(KEY, 0);
         KeyspaceSettings causal = KeyspaceSettings.of("orders", KeyspaceMode.CAUSAL, 1);
         KeyspaceSettings latest = KeyspaceSettings.of("orders", KeyspaceMode.LAST_WRITE_WINS, 1);
-        cluster.await(host.replication.openKeyspace(Host.definition(causal, "", "")));
+        cluster.await(Host.open(host.replication, Host.definition(causal, "", "")));
         cluster.await(host.replication.closeKeyspace("orders"));
-        Keyspace orders = cluster.await(host.replication.openKeyspace(Host.definition(latest, "", "")));
+        Keyspace orders = cluster.await(Host.open(host.replication, Host.definition(latest, "", "")));
         assertEquals(KeyspaceMode.LAST_WRITE_WINS, orders.settings().mode());
         cluster.await(orders.put(KEY, bytes("a")));
         cluster.await(host.replication.closeKeyspace("orders"));
         cluster.failure(StoreClosedException.class, orders.get(KEY, ReadOptions.one()));
-        cluster.failure(IllegalArgumentException.class, host.replication.openKeyspace(Host.definition(causal, "", "")));
+        cluster.failure(IllegalArgumentException.class, Host.open(host.replication, Host.definition(causal, "", "")));
     }
 
     @Test

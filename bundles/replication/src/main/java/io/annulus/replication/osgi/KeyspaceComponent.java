@@ -96,7 +96,8 @@ public final class KeyspaceComponent {
             Values values = KarafValues.unchecked(KeyspaceKeys.FILE, properties, source);
             isFileAtFault = hasFindings(values);
             KeyspaceDefinition keyspace = LoopCall.awaitUnlessRefused(
-                    runtime.loop(), replication.configureKeyspace(origin.instance(), values));
+                            runtime.loop(), replication.configureKeyspaces(Map.of(origin.instance(), values)))
+                    .get(origin.instance());
             KarafValues.warnOfDoubts(values);
             follow(keyspace.from(source));
             publish(Optional.of(KarafValues.kept(values, keyspace.notices())));
@@ -162,7 +163,7 @@ public final class KeyspaceComponent {
     private Keyspace open(KeyspaceDefinition definition) {
         LoopCall.await(runtime.loop(), undone);
         CompletableFuture<Keyspace> opening =
-                replication.openKeyspace(definition).toCompletableFuture();
+                replication.openKeyspaces(List.of(definition)).get(0).toCompletableFuture();
         try {
             return LoopCall.awaitUnlessRefused(runtime.loop(), opening);
         } catch (IllegalStateException e) {

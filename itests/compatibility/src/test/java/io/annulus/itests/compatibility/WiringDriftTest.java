@@ -70,7 +70,7 @@ class WiringDriftTest {
             "TransportConfig.bindAddress",
             "TlsNetwork.open",
             "NodeSettingsParser.read",
-            "Replication.configureKeyspace");
+            "Replication.configureKeyspaces");
 
     @Test
     void embeddedNodesAndTheTestKitWireAllThatKarafWires() throws IOException {
