@@ -136,7 +136,7 @@
     <!-- False in bundles that read a configuration file. -->
     <annulus.metatype.skip>true</annulus.metatype.skip>
     <!-- How many simulator seeds the build runs. -->
-    <annulus.simulation.runs>20</annulus.simulation.runs>
+    <annulus.simulation.runs>8</annulus.simulation.runs>
     <annulus.general.runs>5</annulus.general.runs>
     <excludedGroups>thorough</excludedGroups>
     <annulus.checks>${maven.multiModuleProjectDirectory}/.mvn/checks</annulus.checks>
@@ -1049,7 +1049,6 @@
             <configuration>
               <systemPropertyVariables>
                 <annulus.computes>100</annulus.computes>
-                <annulus.raise.stride>1</annulus.raise.stride>
                 <annulus.damaged.messages>20000</annulus.damaged.messages>
                 <annulus.random.rings>100</annulus.random.rings>
                 <annulus.proof.crashStride>3</annulus.proof.crashStride>

@@ -15,6 +15,8 @@
   <properties>
     <maven.compiler.release>${annulus.karaf.java}</maven.compiler.release>
     <annulus.unpublished>true</annulus.unpublished>
+    <!-- The Pax Exam tests that only the profile thorough runs. JUnit 4 has no tags. -->
+    <annulus.long.tests>**/LifecycleIT.java,**/NeighboursIT.java</annulus.long.tests>
     <!-- How often LifecycleIT installs and removes the features; -Dannulus.rounds=20 looks closer. -->
     <annulus.rounds>6</annulus.rounds>
   </properties>
@@ -293,6 +295,9 @@
           </execution>
         </executions>
         <configuration>
+          <excludes>
+            <exclude>**/*$*,${annulus.long.tests}</exclude>
+          </excludes>
           <!-- These tests often wait, and they end the build. Each Karaf has its own ports and directory. -->
           <forkCount>2</forkCount>
           <argLine>${annulus.test.tuning}</argLine>
@@ -326,6 +331,12 @@
   </build>
 
   <profiles>
+    <profile>
+      <id>thorough</id>
+      <properties>
+        <annulus.long.tests>none</annulus.long.tests>
+      </properties>
+    </profile>
     <profile>
       <id>rolling-upgrade</id>
       <properties>

@@ -28,6 +28,7 @@ class ScriptsTest {
     private Path directory;
 
     @Test
+    @Tag("thorough")
     void whatTheLoaderPutsIntoThreeNodesIsThere() throws IOException, InterruptedException {
         Path input = Files.write(
                 directory.resolve("input"),

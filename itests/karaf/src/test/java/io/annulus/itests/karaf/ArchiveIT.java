@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The archive alone is enough: a stock Karaf that reaches no repository runs a node, and a cluster of other Karafs beside it. */
+@Tag("thorough")
 class ArchiveIT {
 
     private static final Path ARCHIVE = Path.of(
@@ -61,7 +62,6 @@ class ArchiveIT {
         assertTrue(karaf.run("kv:get first").contains("value"));
     }
 
-    @Tag("thorough")
     @Test
     void demoIsAClusterThatOutlivesANodeAndLeavesNothing() throws Exception {
         karaf.await("feature:install annulus-demo; kv:put own value", "written as", 60);

@@ -10,9 +10,11 @@ import io.annulus.rig.process.Ports;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The handover needs all bundles, so it must run before Karaf stops the first one. */
+@Tag("thorough")
 class DisposableIT {
 
     private static final Path ROOT = Path.of(System.getProperty("annulus.root"));

@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What the distribution's console shows to a viewer, and what it makes of users' text. Node and clients run in the POSIX locale. */
 @EnabledOnOs(OS.LINUX)
+@Tag("thorough")
 class DistributionConsoleIT {
 
     private static final Path ROOT = Path.of(System.getProperty("annulus.root"));

@@ -8,9 +8,11 @@ import io.annulus.rig.process.Ports;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The distribution after its settings were lost, and after an upgrade that left the data behind. */
+@Tag("thorough")
 class EmptyStartIT {
     private static final Path ARCHIVE = Path.of(System.getProperty("annulus.root"))
             .resolve("karaf-assembly/target/annulus-karaf-assembly-" + System.getProperty("annulus.version")

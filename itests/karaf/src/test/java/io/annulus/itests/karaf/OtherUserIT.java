@@ -23,11 +23,13 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One user runs the distribution without a cluster key and with the umask 000. Another tries to read all its files and ports. It needs root. */
+@Tag("thorough")
 class OtherUserIT {
     private static final int OWNER = 61_001;
     private static final int OTHER = 61_002;

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs that last several times {@code tombstone.hours}, so that purge and retirement finish under faults and requests. */
-@Tag("slow")
+@Tag("thorough")
 class LongPurgeSeedsTest {
     private static final long FIRST = Long.getLong("annulus.seed", 1);
     private static final long RUNS = Long.getLong("annulus.long.runs", 4);

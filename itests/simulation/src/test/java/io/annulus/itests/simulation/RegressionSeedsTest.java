@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Runs that once broke a promise, as {@code simulate} printed them, so that they stay the same when the drawing of runs
  * changes. Each names what was wrong.
  */
-@Tag("slow")
+@Tag("thorough")
 class RegressionSeedsTest {
 
     @ParameterizedTest(name = "{0}")

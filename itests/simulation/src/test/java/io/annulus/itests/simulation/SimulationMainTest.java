@@ -127,6 +127,7 @@ class SimulationMainTest {
     }
 
     @Test
+    @Tag("thorough")
     void violationIsShrunkExplainedAndRepeatable() {
         String arguments = "--seed 1 --nodes 3 --copies 3 --time 20s --faults cut,pause --modes siblings --clients 3";
         assertEquals(1, run(new ForgetfulSeams(), arguments.split(" ")));

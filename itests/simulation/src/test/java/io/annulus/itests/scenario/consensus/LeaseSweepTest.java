@@ -183,6 +183,7 @@ class LeaseSweepTest {
     /** The power fails at one message of the sweep after the other, up to its vote. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag("thorough")
     void aCrashInTheSweepGivesNoSecondHolderAndNoLowerToken(boolean cutsAll) {
         boolean hasEnded = false;
         for (int step = 1; !hasEnded; step++) {

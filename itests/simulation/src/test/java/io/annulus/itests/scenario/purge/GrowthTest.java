@@ -20,6 +20,7 @@ class GrowthTest {
     private static final long SEED = Long.getLong("annulus.seed", 1);
 
     @Test
+    @Tag("thorough")
     void aCounterKeepsItsWriter() {
         assertEquals(0, new RecordGrowth(2, 66_000, 2).ofCounter(SEED));
     }

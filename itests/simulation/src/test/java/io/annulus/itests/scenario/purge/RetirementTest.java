@@ -60,6 +60,7 @@ class RetirementTest {
     }
 
     @Test
+    @Tag("thorough")
     void keysThatAreWrittenAllTheTimeShrinkTooAndASessionGoesOn() {
         ReadOptions inSession = ReadOptions.one().withSession(Session.begin());
         int writes = 0;
@@ -74,6 +75,7 @@ class RetirementTest {
     }
 
     @Test
+    @Tag("thorough")
     void anOwnerThatIsDownHoldsRetirementBackAndBringsNothingBack() {
         int owner = store.owners(VALUE).stream()
                 .filter(node -> node != 1)
@@ -94,6 +96,7 @@ class RetirementTest {
     }
 
     @Test
+    @Tag("thorough")
     void stepsThatKeepFailingAreAProblemUntilTheySucceed() {
         store.drop(Verb.READ_REQUEST);
         assertFalse(store.within(Duration.ofSeconds(90), this::isReported), "a short failure is no problem");
@@ -104,6 +107,7 @@ class RetirementTest {
     }
 
     @Test
+    @Tag("thorough")
     void aWriteIdWhoseVersionIsMarkedStillResolvesAsApplied() {
         Keyspace keyspace = store.keyspace(1);
         WriteId id = keyspace.newWriteId(VALUE);

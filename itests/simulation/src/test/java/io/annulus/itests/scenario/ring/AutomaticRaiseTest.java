@@ -40,9 +40,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class AutomaticRaiseTest {
 
-    /** The profile thorough sets it to 1. */
-    private static final int STRIDE = Integer.getInteger("annulus.raise.stride", 3);
-
     private static final int KEYS = 20;
     private static final String SINGLE = "single";
     private static final String DECIDED = "decided";
@@ -190,9 +187,10 @@ class AutomaticRaiseTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag("thorough")
     void aPowerCutAtAnyStepLosesNothing(boolean ofAllNodes) {
         boolean isCut = true;
-        for (int step = 1; isCut; step += STRIDE * (ofAllNodes ? 2 : 3)) {
+        for (int step = 1; isCut; step += ofAllNodes ? 2 : 3) {
             fill(4);
             stopDuringAJob(2);
             AtomicInteger left = new AtomicInteger(step);
