@@ -38,7 +38,7 @@ class ProofScriptTest {
         }
         script("bin/mvn", """
                 echo BUILD SUCCESS
-                echo 'Tests run: 1, Skipped: 0, in ManualIT RollingUpgradeProof FaultsProof ValkeyProof PrometheusTest'
+                echo 'Tests run: 1, Skipped: 0, in ManualIT LifecycleIT RollingUpgradeProof FaultsProof ValkeyProof PrometheusTest'
                 find "${MAVEN_OPTS##*=}" -name '*.jar' || true
                 """);
         script("itests/simulation/general", """
