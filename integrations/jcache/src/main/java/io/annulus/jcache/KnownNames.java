@@ -1,18 +1,18 @@
 package io.annulus.jcache;
 
-import java.lang.reflect.Method;
+import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
-import java.lang.reflect.RecordComponent;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
+import java.util.function.BiPredicate;
 
 /** Remembers the names of small keys that cannot change, because serializing and digesting an object costs more than a near cache's hit. Any thread. */
 final class KnownNames {
@@ -35,36 +35,58 @@ final class KnownNames {
             LocalDate.class,
             LocalDateTime.class);
 
-    private final Map<Class<?>, Boolean> types = new ConcurrentHashMap<>();
-    private final Map<Object, Name> names = new ConcurrentHashMap<>();
+    private record Known(Object key, Name name) {}
+
+    /** For each class, what tells whether two equal instances have the same bytes; empty if they can change. */
+    private final Map<Class<?>, Optional<BiPredicate<Object, Object>>> types = new ConcurrentHashMap<>();
+
+    private final Map<Object, Known> names = new ConcurrentHashMap<>();
 
     Optional<Name> find(Object key) {
-        return types.getOrDefault(key.getClass(), false) ? Optional.ofNullable(names.get(key)) : Optional.empty();
+        return types.getOrDefault(key.getClass(), Optional.empty())
+                .flatMap(isSame -> Optional.ofNullable(names.get(key))
+                        .filter(known -> known.key().getClass() == key.getClass() && isSame.test(known.key(), key)))
+                .map(Known::name);
     }
 
     void offer(Object key, Name name) {
-        if (name.key().length <= MOST_KEY_BYTES && types.computeIfAbsent(key.getClass(), type -> isValue(type, 0))) {
+        if (name.key().length <= MOST_KEY_BYTES
+                && types.computeIfAbsent(key.getClass(), type -> comparison(type, 0))
+                        .isPresent()) {
             if (names.size() >= MOST_NAMES) {
                 names.clear();
             }
-            names.put(key, name);
+            names.put(key, new Known(key, name));
         }
     }
 
-    private static boolean isValue(Class<?> type, int depth) {
-        return type.isPrimitive()
-                || type.isEnum()
-                || VALUES.contains(type)
-                || type.isRecord()
-                        && depth < MOST_DEPTH
-                        && Stream.of(type.getDeclaredMethods()).noneMatch(KnownNames::isOwnEquals)
-                        && Stream.of(type.getRecordComponents())
-                                .map(RecordComponent::getType)
-                                .allMatch(part -> isValue(part, depth + 1));
+    /** Records are compared by their fields, because a record may define an equality under which keys with other bytes are equal. */
+    private static Optional<BiPredicate<Object, Object>> comparison(Class<?> type, int depth) {
+        if (type.isPrimitive() || type.isEnum() || VALUES.contains(type)) {
+            return Optional.of(Objects::equals);
+        }
+        if (!type.isRecord() || depth == MOST_DEPTH) {
+            return Optional.empty();
+        }
+        BiPredicate<Object, Object> all = (one, other) -> one != null && other != null;
+        for (Field field : type.getDeclaredFields()) {
+            if (!Modifier.isStatic(field.getModifiers())) {
+                Optional<BiPredicate<Object, Object>> part = comparison(field.getType(), depth + 1);
+                if (part.isEmpty() || !field.trySetAccessible()) {
+                    return Optional.empty();
+                }
+                all = all.and((one, other) -> part.get().test(read(field, one), read(field, other)));
+            }
+        }
+        BiPredicate<Object, Object> isIdentical = (one, other) -> one == other;
+        return Optional.of(isIdentical.or(all));
     }
 
-    /** The compiler's is final. Under another, equal keys may differ in their bytes. */
-    private static boolean isOwnEquals(Method method) {
-        return method.getName().equals("equals") && !Modifier.isFinal(method.getModifiers());
+    private static Object read(Field field, Object owner) {
+        try {
+            return field.get(owner);
+        } catch (IllegalAccessException e) {
+            throw new IllegalStateException("The accessible field " + field + " cannot be read.", e);
+        }
     }
 }

@@ -20,11 +20,13 @@ class KnownNamesTest {
 
     record Holder<T>(T content) {}
 
+    record Label(int number, Caseless text) {}
+
     record Chain(Chain next) {}
 
     record Caseless(String text) {
         @Override
-        public boolean equals(Object other) {
+        public final boolean equals(Object other) {
             return other instanceof Caseless that && text.equalsIgnoreCase(that.text);
         }
 
@@ -45,8 +47,18 @@ class KnownNamesTest {
     }
 
     @Test
-    void aKeyThatMayChangeOrDefinesItsEqualityIsNotRemembered() {
-        for (Object key : List.of(new Date(1), new Holder<>(new ArrayList<>()), new Chain(null), new Caseless("a"))) {
+    void keysThatOnlyTheirOwnEqualsConfusesKeepTheirNames() {
+        known.offer(new Caseless("a"), NAME);
+        known.offer(new Label(1, new Caseless("a")), NAME);
+
+        assertEquals(Optional.empty(), known.find(new Caseless("A")));
+        assertEquals(Optional.empty(), known.find(new Label(1, new Caseless("A"))));
+        assertEquals(Optional.of(NAME), known.find(new Label(1, new Caseless("a"))));
+    }
+
+    @Test
+    void aKeyThatMayChangeIsNotRemembered() {
+        for (Object key : List.of(new Date(1), new Holder<>(new ArrayList<>()), new Chain(null))) {
             known.offer(key, NAME);
 
             assertEquals(Optional.empty(), known.find(key), key.toString());
