@@ -130,6 +130,19 @@ class PurgeAbsenceTest extends PurgeFixture {
     }
 
     @ParameterizedTest
+    @CsvSource({"2, DOWN, true", "3, UP, true", "3, DOWN, false"})
+    void deadNodeOutsideTheRingMayHaveTheEpochOfAnEarlierCluster(int other, MemberStatus status, boolean isOutdated) {
+        start(4, LoneNode.CAUSAL, PERIODS);
+        node.ring(ring -> ring.ownedBy(ring.members().subList(0, 3)));
+        node.believe(MemberStatus.DOWN, 1, 2, 3);
+        node.restartAfter(HOUR);
+        node.membership.believeInRing(node.id(other), 29);
+        node.believe(MemberStatus.UP, 1);
+        node.believe(status, other);
+        assertEquals(isOutdated, isOutdated());
+    }
+
+    @ParameterizedTest
     @CsvSource({"4999, 55001, false", "4999, 55002, true", "6000, 59000, false"})
     void lastUseIsStoredTwentyTimesInTheIdlePeriod(int upMillis, int downMillis, boolean wasAway) {
         node.run(upMillis);

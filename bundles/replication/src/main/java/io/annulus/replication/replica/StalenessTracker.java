@@ -1,6 +1,7 @@
 package io.annulus.replication.replica;
 
 import io.annulus.api.admin.Problem;
+import io.annulus.api.cluster.MemberStatus;
 import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.RingState;
@@ -353,10 +354,13 @@ public final class StalenessTracker {
         return living;
     }
 
+    /** A node that is down and no member may have its epoch from an earlier cluster at the same seeds, which no ring of this one will reach. */
     private boolean isNewestRing() {
         long epoch = node.ring().current().map(Ring::epoch).orElse(0L);
         return node.membership().members().stream()
-                .allMatch(view -> view.member().ringEpoch() <= epoch);
+                .filter(view -> view.member().ringEpoch() > epoch)
+                .allMatch(view -> view.status() == MemberStatus.DOWN
+                        && node.ring().member(view.member().node()).isEmpty());
     }
 
     private long nowMillis() {
