@@ -3,6 +3,7 @@ package io.annulus.replication;
 import static io.annulus.replication.Cluster.bytes;
 import static io.annulus.replication.Cluster.text;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.annulus.api.Keyspace;
 import io.annulus.api.LimitExceededException;
@@ -17,6 +18,9 @@ import io.annulus.api.WriteId;
 import io.annulus.api.WriteOptions;
 import io.annulus.api.WriteResult;
 import io.annulus.api.cluster.MemberStatus;
+import io.annulus.spi.message.OutlineRequest;
+import io.annulus.spi.message.Outlines;
+import io.annulus.spi.message.ReadRequest;
 import io.annulus.spi.message.WriteReply;
 import java.util.ArrayList;
 import java.util.List;
@@ -244,6 +248,36 @@ class CombinedUpdatesTest {
     }
 
     @Test
+    void anUpdateWhoseReadHangsLeavesTimeForThePutsBehindIt() {
+        loseReads();
+        CompletionStage<WriteResult> first = updates("a").get(0);
+        CompletionStage<WriteResult> put = keyspace.put(KEY, bytes("x"));
+        CompletionStage<WriteResult> second = updates("b").get(0);
+        CompletionStage<WriteResult> last = keyspace.put(KEY, bytes("y"));
+
+        cluster.await(put);
+        cluster.await(last);
+
+        cluster.failure(UnavailableException.class, first);
+        cluster.failure(UnavailableException.class, second);
+        cluster.world.network().deliverOnly((from, message) -> true);
+        cluster.settle();
+        assertEquals(List.of(), calls);
+        assertEquals(List.of("y"), values());
+    }
+
+    @Test
+    void anUpdateThatHoldsUpNoPutHasItsWholeTimeoutToRead() {
+        cluster.world.network().deliverOnly((from, message) -> false);
+        CompletionStage<WriteResult> update = updates("a").get(0);
+        updates("b");
+
+        cluster.runMillis(950);
+
+        assertFalse(update.toCompletableFuture().isDone());
+    }
+
+    @Test
     void anUpdateDoesNotOvertakeAPutThatWaitsForTheWindow() {
         IntStream.range(0, 500).forEach(i -> keyspace.put(bytes("other" + i), KEY));
         keyspace.put(KEY, bytes("x"));
@@ -263,6 +297,14 @@ class CombinedUpdatesTest {
         stages.forEach(cluster::await);
         assertEquals(List.of("-abcdefghijklmnopqrstuvwxyz"), values());
         cluster.settle();
+    }
+
+    private void loseReads() {
+        cluster.world
+                .network()
+                .deliverOnly((from, message) -> !(message instanceof ReadRequest
+                        || message instanceof OutlineRequest
+                        || message instanceof Outlines.Questions));
     }
 
     private List<CompletionStage<WriteResult>> updates(String letters) {

@@ -55,6 +55,11 @@ public final class KeyOrder {
             this.line = line;
         }
 
+        /** Whether a put or delete waits for the key. */
+        boolean delaysAWrite() {
+            return line.waiting.stream().anyMatch(call -> !(call instanceof PendingUpdate));
+        }
+
         /** Lets the next calls start, and some before all others. It may be called again with further ones. */
         public void release(List<? extends Call> again) {
             Line current = line;

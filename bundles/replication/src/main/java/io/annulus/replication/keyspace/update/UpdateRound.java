@@ -5,6 +5,7 @@ import io.annulus.api.Expiry;
 import io.annulus.api.OverloadedException;
 import io.annulus.api.Receipt;
 import io.annulus.api.StoreClosedException;
+import io.annulus.api.UnavailableException;
 import io.annulus.api.WriteResult;
 import io.annulus.replication.node.context.Contention;
 import io.annulus.replication.node.context.InFlightOperation;
@@ -12,6 +13,7 @@ import io.annulus.replication.node.context.KeyspaceState;
 import io.annulus.replication.node.context.Lifetime;
 import io.annulus.replication.node.context.NodeContext;
 import io.annulus.replication.quorum.write.StaleUpdateException;
+import io.annulus.spi.runtime.Cancellable;
 import io.annulus.spi.runtime.Completion;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,6 +42,7 @@ final class UpdateRound extends InFlightOperation {
     private List<PendingUpdate> members;
     private Optional<byte[]> unseen = Optional.empty();
     private long readNanos;
+    private Optional<Cancellable> reading = Optional.empty();
     private UpdateStore.Basis basis;
     private FunctionChain chain;
     private Optional<PendingUpdate> lastSeenRunning = Optional.empty();
@@ -61,7 +64,37 @@ final class UpdateRound extends InFlightOperation {
     /** All members were called before, so the read sees every write that their own reads would have seen. */
     void read() {
         readNanos = node.now();
-        store.read(keyspace, request, unseen, Completion.of(this::onRead, cause -> fail(members, List.of(), cause)));
+        awaitRead(members.get(members.size() - 1).leftMillis() * 3 / 4);
+        store.read(keyspace, request, unseen, Completion.of(this::onRead, this::onReadFailed));
+    }
+
+    /** A put needs fewer owners than a read, so those behind this round keep a quarter of their time. */
+    private void awaitRead(long millis) {
+        reading = Optional.of(node.after(Math.max(CHECK_MILLIS, millis), () -> {
+            if (hold.delaysAWrite()) {
+                onReadFailed(new UnavailableException(
+                        "The key could not be read in " + node.millisSince(readNanos)
+                                + " ms, and a later write was waiting for it. The update was not applied."
+                                + " Check the key's owners with kv:status, and retry.",
+                        Receipt.none(0)));
+            } else {
+                awaitRead(0);
+            }
+        }));
+    }
+
+    /** Returns false if the round has given up the read. */
+    private boolean endRead() {
+        boolean isAwaited = reading.isPresent();
+        reading.ifPresent(Cancellable::cancel);
+        reading = Optional.empty();
+        return isAwaited;
+    }
+
+    private void onReadFailed(Throwable cause) {
+        if (endRead()) {
+            fail(members, List.of(), cause);
+        }
     }
 
     /** The node closes while the functions run. */
@@ -72,6 +105,9 @@ final class UpdateRound extends InFlightOperation {
     }
 
     private void onRead(UpdateStore.Basis found) {
+        if (!endRead()) {
+            return;
+        }
         basis = found;
         chain = new FunctionChain(request.caller(), found.read().result(), members, this::onApplied);
         lastSeenRunning = Optional.empty();

@@ -453,7 +453,7 @@ final class ReadAttempt {
             return ReadErrors.inDoubt(receipt);
         }
         if (failedIn == State.WRITING_BACK) {
-            return ReadErrors.notWrittenBack(receipt, holders);
+            return ReadErrors.notWrittenBack(receipt, holders, placement.writers());
         }
         if (lacking) {
             return ReadErrors.behindSession(receipt);

@@ -8,8 +8,10 @@ import io.annulus.api.Receipt;
 import io.annulus.api.ReplicaAnswer;
 import io.annulus.api.UnavailableException;
 import io.annulus.api.cluster.NodeId;
+import io.annulus.api.ring.RingMember;
 import io.annulus.replication.node.context.Failures;
 import io.annulus.spi.membership.Membership;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -26,10 +28,14 @@ final class ReadErrors {
                 receipt);
     }
 
-    static AnnulusException notWrittenBack(Receipt receipt, Set<NodeId> holders) {
+    static AnnulusException notWrittenBack(Receipt receipt, Set<NodeId> holders, List<RingMember> owners) {
+        List<NodeId> others = owners.stream()
+                .map(RingMember::node)
+                .filter(owner -> !holders.contains(owner))
+                .toList();
         return new GuaranteeNotMetException(
                 "The read requires a majority of the owners to hold the value, so that no later read returns an older one, but only "
-                        + holders + " confirmed it. Retry, or use a quorum read.",
+                        + holders + " confirmed it. Check " + others + " with kv:status. Retry, or use a quorum read.",
                 Effect.NOT_APPLIED,
                 receipt);
     }
