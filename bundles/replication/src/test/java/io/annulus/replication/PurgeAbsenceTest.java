@@ -142,6 +142,17 @@ class PurgeAbsenceTest extends PurgeFixture {
         assertEquals(isOutdated, isOutdated());
     }
 
+    @Test
+    void deadJoinerShowsThatTheRingHasMovedOn() {
+        start(4, LoneNode.CAUSAL, PERIODS);
+        node.ring(ring -> ring.ownedBy(ring.members().subList(0, 3)).copyingTo(ring.members()));
+        node.believe(MemberStatus.DOWN, 1, 2, 3);
+        node.restartAfter(HOUR);
+        node.membership.believeInRing(node.id(3), 29);
+        node.believe(MemberStatus.UP, 1, 2);
+        assertTrue(isOutdated());
+    }
+
     @ParameterizedTest
     @CsvSource({"4999, 55001, false", "4999, 55002, true", "6000, 59000, false"})
     void lastUseIsStoredTwentyTimesInTheIdlePeriod(int upMillis, int downMillis, boolean wasAway) {

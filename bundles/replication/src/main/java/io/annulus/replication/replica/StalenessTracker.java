@@ -354,13 +354,15 @@ public final class StalenessTracker {
         return living;
     }
 
-    /** A node that is down and no member may have its epoch from an earlier cluster at the same seeds, which no ring of this one will reach. */
+    /** A node that is down, and neither a member nor joining, may have its epoch from an earlier cluster at the same seeds, which no ring of this one will reach. */
     private boolean isNewestRing() {
         long epoch = node.ring().current().map(Ring::epoch).orElse(0L);
         return node.membership().members().stream()
                 .filter(view -> view.member().ringEpoch() > epoch)
                 .allMatch(view -> view.status() == MemberStatus.DOWN
-                        && node.ring().member(view.member().node()).isEmpty());
+                        && node.ring().presentAndFutureMembers().stream()
+                                .noneMatch(member ->
+                                        member.node().equals(view.member().node())));
     }
 
     private long nowMillis() {
