@@ -278,6 +278,18 @@ class CombinedUpdatesTest {
     }
 
     @Test
+    void anUpdateDoesNotGiveWayToAPutThatHasTimeEnough() {
+        loseReads();
+        CompletionStage<WriteResult> update = updates("a").get(0);
+        cluster.runMillis(700);
+        keyspace.put(KEY, bytes("x"));
+
+        cluster.runMillis(250);
+
+        assertFalse(update.toCompletableFuture().isDone());
+    }
+
+    @Test
     void anUpdateDoesNotOvertakeAPutThatWaitsForTheWindow() {
         IntStream.range(0, 500).forEach(i -> keyspace.put(bytes("other" + i), KEY));
         keyspace.put(KEY, bytes("x"));

@@ -55,9 +55,14 @@ public final class KeyOrder {
             this.line = line;
         }
 
-        /** Whether a put or delete waits for the key. */
-        boolean delaysAWrite() {
-            return line.waiting.stream().anyMatch(call -> !(call instanceof PendingUpdate));
+        boolean isReleased() {
+            return isReleased;
+        }
+
+        /** Whether a put or delete waits for the key, and has at most so much time left. */
+        boolean delaysAWrite(long leftMillis) {
+            return line.waiting.stream()
+                    .anyMatch(call -> !(call instanceof PendingUpdate) && call.leftMillis() <= leftMillis);
         }
 
         /** Lets the next calls start, and some before all others. It may be called again with further ones. */

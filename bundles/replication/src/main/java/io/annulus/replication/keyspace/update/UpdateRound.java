@@ -68,10 +68,13 @@ final class UpdateRound extends InFlightOperation {
         store.read(keyspace, request, unseen, Completion.of(this::onRead, this::onReadFailed));
     }
 
-    /** A put needs fewer owners than a read, so those behind this round keep a quarter of their time. */
+    /** A put needs fewer owners than a read, so this round gives way to one that is running out of time. */
     private void awaitRead(long millis) {
         reading = Optional.of(node.after(Math.max(CHECK_MILLIS, millis), () -> {
-            if (hold.delaysAWrite()) {
+            if (hold.isReleased()) {
+                return;
+            }
+            if (hold.delaysAWrite(request.timeoutMillis() / 4)) {
                 onReadFailed(new UnavailableException(
                         "The key could not be read in " + node.millisSince(readNanos)
                                 + " ms, and a later write was waiting for it. The update was not applied."
