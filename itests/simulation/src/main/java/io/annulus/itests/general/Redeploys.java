@@ -131,7 +131,14 @@ final class Redeploys {
         List<SimulatedAnnulus> stopping = old.subList(kills ? 1 : 0, old.size());
         stage.note("OPERATOR stops " + stopping.stream().map(Region::idOf).toList());
         List<Stop> stops = stopping.stream().map(Redeploys::beginStop).toList();
+        // The stops may hand all data to one member, whose disk is then the only copy.
+        weather.sparesData = region.ring().stream()
+                        .flatMap(ring -> ring.members().stream())
+                        .filter(member -> member.weight() > 0 && !stopping.contains(region.node(member.node())))
+                        .count()
+                < 2;
         storm();
+        weather.sparesData = false;
         stops.forEach(this::finish);
         add(missing - early);
     }

@@ -46,6 +46,9 @@ final class Weather {
     private boolean hasEnded;
     private int storms;
 
+    /** Whether storms that begin now destroy no data. */
+    boolean sparesData;
+
     /** A moment in which a node loses all messages. Clients cause these, so they also happen in calm weather. */
     record Interruption(SimulatedAnnulus node, long fromNanos, long toNanos) {}
 
@@ -131,7 +134,8 @@ final class Weather {
     private void begin(Region region) {
         Set<Fault> faults = EnumSet.noneOf(Fault.class);
         KINDS.forEach((group, kinds) -> {
-            boolean isPossible = group != Ingredient.DATA_LOSS || region.bearsLoss() && region.absent.isEmpty();
+            boolean isPossible =
+                    group != Ingredient.DATA_LOSS || !sparesData && region.bearsLoss() && region.absent.isEmpty();
             if (stage.plan.has(group) && isPossible && !stage.oneIn(4)) {
                 faults.addAll(kinds);
             }
