@@ -1075,6 +1075,13 @@
       </modules>
     </profile>
     <profile>
+      <!-- The benchmark of every interface. Its own module keeps Spring, Camel and Jedis off the class path of the other benchmarks. -->
+      <id>interfaces</id>
+      <modules>
+        <module>benchmarks/interface-calls</module>
+      </modules>
+    </profile>
+    <profile>
       <!-- Builds this checkout without its tests and checks; itests/karaf then runs the upgrade. -->
       <id>rolling-upgrade</id>
       <properties>
