@@ -21,6 +21,7 @@ import io.annulus.transport.NodeIdentity;
 import io.annulus.transport.TrafficClass;
 import io.annulus.transport.TransportConfig;
 import io.annulus.transport.TransportConfig.Lengths;
+import io.annulus.transport.TransportCounter;
 import io.annulus.transport.TransportStats;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -80,6 +81,7 @@ final class EmbeddedAeron implements AutoCloseable {
     private final Lengths lengths;
     private final DatagramSizes sizes;
     private final TransportStats stats;
+    private final FaultLog faults;
     private final Optional<SealedChannels> sealed;
     private final Sockets sockets;
     private final RoundTrips roundTrips;
@@ -102,6 +104,7 @@ final class EmbeddedAeron implements AutoCloseable {
             TimeSource time,
             Optional<SealedChannels> sealed,
             TransportStats stats,
+            FaultLog faults,
             ErrorHandler errors)
             throws IOException {
         InetAddress address =
@@ -112,6 +115,7 @@ final class EmbeddedAeron implements AutoCloseable {
         this.lengths = config.lengths();
         this.sealed = sealed;
         this.stats = stats;
+        this.faults = faults;
         this.sockets = new Sockets(time);
         this.roundTrips = new RoundTrips(sockets::retrySoon);
         this.names = new PeerNames(InetAddress::getByName, String.valueOf(endpoint.port()));
@@ -171,7 +175,7 @@ final class EmbeddedAeron implements AutoCloseable {
                 : new SendEndpoint(channel, status, own, sockets, sizes, stats));
         context.receiveChannelEndpointSupplier((channel, dispatcher, status, own) -> sealed.isPresent()
                 ? new SealedReceiveEndpoint(channel, dispatcher, status, own, sockets, sizes, sealed.get())
-                : new ReceiveEndpoint(channel, dispatcher, status, own, sockets));
+                : new ReceiveEndpoint(channel, dispatcher, status, own, sockets, this::takesUnsealedTerms));
         context.congestControlSupplier(roundTrips.windows(socketBufferBytes));
         return context.aeronDirectoryName(directory.resolve("driver").toString())
                 .dirDeleteOnStart(true)
@@ -194,6 +198,16 @@ final class EmbeddedAeron implements AutoCloseable {
                 .asyncExecutorIdleStrategy(sockets.resolver())
                 .asyncExecutorThreadFactory(task -> daemon(task, "kv-aeron-names-" + endpoint.port()))
                 .errorHandler(errors);
+    }
+
+    private boolean takesUnsealedTerms(int termBytes) {
+        int most = Math.max(lengths.termBytes(), Peer.WIDE_TERM_BYTES);
+        if (termBytes > most) {
+            stats.count(TransportCounter.DROPPED_MALFORMED);
+            faults.dropped("a sender asks for terms of " + termBytes + " bytes, and this node takes " + most
+                    + "; give all nodes the same term.length.bytes, or a cluster key");
+        }
+        return termBytes <= most;
     }
 
     /** Aeron gives a thread its own name before the start, hence ours after it. */

@@ -51,7 +51,7 @@ final class Peer {
     private static final long SEARCH_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
     /** The terms of a bulk stream to a distant peer. Half of one is in flight, which is 30 MB/s at a round trip of 70 ms. */
-    private static final int WIDE_TERM_BYTES = 4 << 20;
+    static final int WIDE_TERM_BYTES = 4 << 20;
 
     /** A sparse stream gets the configured terms when this much is sent in a second, or waits. */
     private static final int BUSY_BYTES = 256 << 10;

@@ -13,6 +13,7 @@ import io.aeron.protocol.SetupFlyweight;
 import io.annulus.transport.seal.IncomingSeal;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
+import java.util.function.IntPredicate;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
 
@@ -26,6 +27,7 @@ class ReceiveEndpoint extends ReceiveChannelEndpoint {
 
     private final Sockets sockets;
     private final Flows flows;
+    private final IntPredicate takesTerms;
     private final Sockets.Readiness readiness = new Sockets.Readiness();
     private final AtomicCounter receivedBytes;
     private final ByteBuffer read = ByteBuffer.allocateDirect(IncomingSeal.MAX_READ_BYTES);
@@ -34,14 +36,17 @@ class ReceiveEndpoint extends ReceiveChannelEndpoint {
     private final SetupFlyweight setup = new SetupFlyweight();
     private final RttMeasurementFlyweight roundTrip = new RttMeasurementFlyweight();
 
+    /** @param takesTerms whether a sender may open a stream with terms of a length, for which Aeron fills a file on the loop */
     ReceiveEndpoint(
             UdpChannel channel,
             DataPacketDispatcher dispatcher,
             AtomicCounter status,
             MediaDriver.Context context,
-            Sockets sockets) {
+            Sockets sockets,
+            IntPredicate takesTerms) {
         super(channel, dispatcher, status, context);
         this.sockets = sockets;
+        this.takesTerms = takesTerms;
         this.flows = sockets.flows();
         this.receivedBytes = context.systemCounters().get(SystemCounterDescriptor.BYTES_RECEIVED);
     }
@@ -88,8 +93,10 @@ class ReceiveEndpoint extends ReceiveChannelEndpoint {
             wakeStream(length);
         } else if (type == HeaderFlyweight.HDR_TYPE_SETUP) {
             setup.wrap(datagram);
-            flows.sweepSoon();
-            onSetupMessage(setup, datagram, length, from, 0);
+            if (takesTerms.test(setup.termLength())) {
+                flows.sweepSoon();
+                onSetupMessage(setup, datagram, length, from, 0);
+            }
         } else if (type == HeaderFlyweight.HDR_TYPE_RTTM) {
             roundTrip.wrap(datagram);
             onRttMeasurement(roundTrip, datagram, length, from, 0);

@@ -34,7 +34,8 @@ final class SealedReceiveEndpoint extends ReceiveEndpoint {
             Sockets sockets,
             DatagramSizes sizes,
             SealedChannels channels) {
-        super(channel, dispatcher, status, context, sockets);
+        // A sender has the cluster key, and may have other settings.
+        super(channel, dispatcher, status, context, sockets, anyLength -> true);
         this.channels = channels;
         this.seal = channels.incoming();
         this.coalesces = sizes.isSegmented();

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.aeron.protocol.HeaderFlyweight;
+import io.aeron.protocol.SetupFlyweight;
 import io.annulus.api.cluster.Endpoint;
 import io.annulus.api.net.PeerTraffic;
 import io.annulus.spi.message.Message;
@@ -21,12 +23,19 @@ import io.annulus.transport.TrafficClass;
 import io.annulus.transport.TransportConfig;
 import io.annulus.transport.TransportCounter;
 import io.annulus.transport.seal.Keyring;
+import java.net.DatagramPacket;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -54,6 +63,36 @@ class AeronMessengerTest extends OnTwoNodes {
             assertEquals(one.messenger.local(), received.from().endpoint());
             assertTrue(two.send(received.from().endpoint(), message));
             DeepEquality.assertSame(message, one.next().message());
+        }
+    }
+
+    @Test
+    void aStrayDatagramOpensNoStreamWithLongerTermsThanOurs() throws Exception {
+        ByteBuffer bytes = ByteBuffer.allocate(SetupFlyweight.HEADER_LENGTH);
+        new SetupFlyweight(bytes)
+                .sessionId(1)
+                .streamId(TrafficClass.REQUEST.streamId())
+                .termLength(8 << 20)
+                .mtuLength(1_408)
+                .headerType(HeaderFlyweight.HDR_TYPE_SETUP)
+                .frameLength(SetupFlyweight.HEADER_LENGTH);
+
+        try (DatagramSocket socket = new DatagramSocket()) {
+            socket.send(new DatagramPacket(
+                    bytes.array(),
+                    bytes.capacity(),
+                    InetAddress.getByName(two.messenger.local().host()),
+                    two.messenger.local().port()));
+        }
+
+        two.await(() -> two.count(TransportCounter.DROPPED_MALFORMED) == 1);
+        one.sendUntilReceived(two, new RingRequest(1));
+        try (Stream<Path> files = Files.walk(directory)) {
+            assertEquals(
+                    List.of(),
+                    files.filter(file -> file.toString().endsWith(".logbuffer")
+                                    && file.toFile().length() > 8 << 20)
+                            .toList());
         }
     }
 
