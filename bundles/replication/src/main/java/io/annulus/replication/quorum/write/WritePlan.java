@@ -69,17 +69,21 @@ final class WritePlan {
         List<RingMember> others = targets.stream()
                 .filter(target -> target.reachable()
                         && !set.isOwner(target.member().node())
-                        && !counted.contains(target.member()))
+                        && !isAmong(counted, target.member()))
                 .map(Target::member)
-                .filter(member -> !needsMember
-                        || !counted.isEmpty()
-                        || set.list().standIns().contains(member))
+                .filter(member ->
+                        !needsMember || !counted.isEmpty() || isAmong(set.list().standIns(), member))
                 .distinct()
                 .limit(Math.max(0, Acks.required(set, acks) - counted.size()))
                 .toList();
         for (int i = 0; i < others.size() && absent.hasNext(); i++) {
             targets.add(new Target(others.get(i), Optional.of(new Custody(absent.next(), true)), true));
         }
+    }
+
+    /** The two sets of a moving key show a node with different weights or racks if the move changes those. */
+    private static boolean isAmong(List<RingMember> members, RingMember member) {
+        return members.stream().anyMatch(other -> other.node().equals(member.node()));
     }
 
     /** A node counts once in a set: as its owner, or else as a stand-in for one. */
