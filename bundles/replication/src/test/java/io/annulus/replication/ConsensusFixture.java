@@ -92,13 +92,21 @@ abstract class ConsensusFixture {
         return put(value, Optional.empty(), Optional.empty());
     }
 
+    static KeyCommand put(String value, int ttlMillis) {
+        return put(value, Optional.empty(), Optional.empty(), new Lifetime(ttlMillis, Optional.empty()));
+    }
+
     static KeyCommand put(String value, Optional<Expected> expected, Optional<WriteId> id) {
+        return put(value, expected, id, Lifetime.UNLIMITED);
+    }
+
+    private static KeyCommand put(String value, Optional<Expected> expected, Optional<WriteId> id, Lifetime lifetime) {
         return new KeyCommand(
                 KEY,
                 true,
                 expected,
                 Optional.of(bytes(value)),
-                Lifetime.UNLIMITED,
+                lifetime,
                 id,
                 false,
                 Optional.empty(),
@@ -164,8 +172,12 @@ abstract class ConsensusFixture {
         List.of(1, 2, 3).forEach(owner -> peers.delayMillis.put(owner, millis));
     }
 
+    AcceptorState state() {
+        return states.get(1);
+    }
+
     KeyValue stored() {
-        return states.get(1).value();
+        return state().value();
     }
 
     String value() {

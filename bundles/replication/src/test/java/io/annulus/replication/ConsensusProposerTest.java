@@ -1,7 +1,6 @@
 package io.annulus.replication;
 
 import static io.annulus.replication.Cluster.FORMAT;
-import static io.annulus.replication.Cluster.bytes;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -17,7 +16,6 @@ import io.annulus.api.WriteId;
 import io.annulus.api.cluster.MemberStatus;
 import io.annulus.internal.LeaseKeys;
 import io.annulus.replication.consensus.cas.KeyCommand;
-import io.annulus.replication.node.context.Lifetime;
 import io.annulus.simulator.fake.TestRing;
 import io.annulus.spi.message.BallotReply;
 import io.annulus.spi.message.BallotRequest;
@@ -42,7 +40,7 @@ class ConsensusProposerTest extends ConsensusFixture {
     @Test
     void writeTakesTwoPhasesAndAReadOne() {
         var write = submit(put("a"));
-        assertEquals(4, version(write));
+        assertEquals(32, version(write));
         assertEquals(Guarantee.ATOMIC, outcome(write).receipt().guarantee());
         assertEquals(2, outcome(write).receipt().received());
         assertEquals("a", seen(submit(read())));
@@ -81,16 +79,7 @@ class ConsensusProposerTest extends ConsensusFixture {
 
     @Test
     void expiryIsDecidedBeforeAReadReportsIt() {
-        submit(new KeyCommand(
-                KEY,
-                true,
-                Optional.empty(),
-                Optional.of(bytes("a")),
-                new Lifetime(100, Optional.empty()),
-                Optional.empty(),
-                false,
-                Optional.empty(),
-                KeyCommand.Author.USER));
+        submit(put("a", 100));
         node.run(99);
         assertEquals("a", seen(submit(read())));
         node.run(1);
@@ -105,7 +94,7 @@ class ConsensusProposerTest extends ConsensusFixture {
                 List.of("", "a", "a", "b", "c", "d", "d"),
                 calls.stream().map(ConsensusFixture::seen).toList());
         assertEquals(
-                List.of(4L, 5L, 6L, 7L, 8L),
+                List.of(32L, 33L, 34L, 35L, 64L),
                 Stream.of(0, 2, 3, 4, 6).map(i -> version(calls.get(i))).toList());
         assertEquals("RPAPA", steps());
         assertEquals(1, stored().recent().entries().size());
@@ -123,8 +112,8 @@ class ConsensusProposerTest extends ConsensusFixture {
         hold(promise(400), 1, 2, 3);
         var calls = List.of(submit(put("a")), submit(put("b")), submit(put("c")), submit(put("d")), submit(put("e")));
         node.run(1);
-        assertEquals(468, version(calls.get(0)));
-        assertEquals(472, version(calls.get(4)));
+        assertEquals(544, version(calls.get(0)));
+        assertEquals(576, version(calls.get(4)));
         assertEquals(List.of(250, 250), timeouts("A"));
         assertEquals(List.of(250, 250, 250), timeouts("P"));
     }
@@ -148,7 +137,7 @@ class ConsensusProposerTest extends ConsensusFixture {
         var write = submit(put("a"));
         node.run(300);
         assertEquals(List.of(0, 10, 15), peers.times(1, BallotRequest.class));
-        assertEquals(468, version(write));
+        assertEquals(544, version(write));
     }
 
     @Test
@@ -157,7 +146,7 @@ class ConsensusProposerTest extends ConsensusFixture {
         peers.delayMillis.put(2, 250);
         var write = submit(put("a"));
         node.run(500);
-        assertEquals(4, version(write));
+        assertEquals(32, version(write));
     }
 
     @Test
@@ -185,7 +174,7 @@ class ConsensusProposerTest extends ConsensusFixture {
         var write = submit(put("a"));
         peers.unconnected.clear();
         node.run(1);
-        assertEquals(72, version(write));
+        assertEquals(192, version(write));
     }
 
     @Test
@@ -287,7 +276,7 @@ class ConsensusProposerTest extends ConsensusFixture {
         overwrite(15);
         lostReplies = "";
         node.run(260);
-        assertEquals(4, version(write));
+        assertEquals(32, version(write));
         assertEquals("other", value());
     }
 
@@ -306,8 +295,8 @@ class ConsensusProposerTest extends ConsensusFixture {
     void writeIdIsAppliedOnce() {
         submit(named("a", ID));
         submit(named("b", new WriteId(1, 2, ID.timestamp(), 1)));
-        assertEquals(4, version(submit(named("a", ID))));
-        assertEquals(4, version(submit(KeyCommand.read(KEY, Optional.of(ID)))));
+        assertEquals(32, version(submit(named("a", ID))));
+        assertEquals(32, version(submit(KeyCommand.read(KEY, Optional.of(ID)))));
         assertEquals("b", value());
         overwrite(16);
         var hidden = submit(named("a", ID));

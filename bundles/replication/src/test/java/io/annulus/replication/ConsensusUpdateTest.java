@@ -36,7 +36,7 @@ class ConsensusUpdateTest extends ConsensusFixture {
         var calls = together(List.of(append("a", 0), append("", 0), append("b", 0), put("c"), append("d", 0)));
         assertEquals(List.of("-", "-a", "-a", "c"), inputs);
         assertEquals(
-                List.of(11L, 12L, 13L, 16L),
+                List.of(95L, 96L, 97L, 128L),
                 Stream.of(0, 2, 3, 4).map(i -> version(calls.get(i))).toList());
         assertTrue(outcome(calls.get(1)).applied().isEmpty());
         assertEquals("-ab", seen(calls.get(3)));
@@ -53,10 +53,10 @@ class ConsensusUpdateTest extends ConsensusFixture {
 
     @Test
     void versionsStayAboveTheStoredOne() {
-        hold(accepted(4, new KeyValue(Optional.of(bytes("-")), BASE + 7, 1, 0, RecentWrites.NONE)), 1, 2, 3);
+        hold(accepted(60, new KeyValue(Optional.of(bytes("-")), BASE + 63, 1, 0, RecentWrites.NONE)), 1, 2, 3);
         var calls = together(List.of(append("a", 0), append("b", 0)));
         assertEquals(
-                List.of(8L, 12L), calls.stream().map(ConsensusFixture::version).toList());
+                List.of(64L, 96L), calls.stream().map(ConsensusFixture::version).toList());
     }
 
     @ParameterizedTest
@@ -105,7 +105,7 @@ class ConsensusUpdateTest extends ConsensusFixture {
         overwrite(1);
         lostReplies = "";
         node.run(260);
-        assertEquals(4, version(update));
+        assertEquals(32, version(update));
         assertEquals(List.of(""), inputs);
         assertEquals("other", value());
     }

@@ -231,7 +231,7 @@ final class CacheStore {
     }
 
     /**
-     * Changes records side by side, each in one consensus round, whose first phase shows it. False where nothing was written, because the record has
+     * Changes records side by side, each in one consensus round, whose function sees it. False where nothing was written, because the record has
      * or needs a guard, is malformed, must lose its expiry, or the change is empty.
      */
     List<Boolean> update(List<Update> updates) {

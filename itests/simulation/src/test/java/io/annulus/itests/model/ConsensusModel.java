@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 /**
  * Explores every interleaving of consensus on one key. Acceptors 0, 1 and 2 own it, and a topology change replaces 2 by 3. Each operation runs one
  * round and returns the value that it found. A request may be handled at any time or never, and a deleted key may be purged. Ring epochs are 0
- * before the change, 1 during it and 2 after it.
+ * before the change, 1 during it and 2 after it. A write may skip its prepare and continue the chain of any decided ballot, however stale.
  */
 final class ConsensusModel {
     private static final int ACCEPTORS = 4;
@@ -24,6 +24,8 @@ final class ConsensusModel {
     private static final int ABSENT = 0;
     private static final int INITIAL = 1;
     private static final int WRITTEN = 2;
+
+    private static final int BLOCK = 4;
 
     private static final int IDLE = 0;
     private static final int READING = 1;
@@ -46,7 +48,8 @@ final class ConsensusModel {
         COPY_FROM_ONE,
         READ_WITHOUT_WRITE_BACK,
         VOTE_AFTER_LOSS,
-        VOTE_FOR_ENDED_CHANGE
+        VOTE_FOR_ENDED_CHANGE,
+        CHAIN_BEYOND_BLOCK
     }
 
     private record Acceptor(int epoch, int promised, int accepted, int value, int floor) {
@@ -61,10 +64,11 @@ final class ConsensusModel {
     }
 
     /**
+     * @param ballot 0 until it has drawn one
      * @param votes a bit for each acceptor that has granted the current phase
      * @param after a bit for each operation that was done when this one began
      */
-    private record Round(int stage, int epoch, int votes, int accepted, int value, int after) {}
+    private record Round(int stage, int epoch, int ballot, int votes, int accepted, int value, int after) {}
 
     /**
      * @param sources a bit for each acceptor from which the newcomer has copied
@@ -91,7 +95,7 @@ final class ConsensusModel {
                     .append((char) (it.value + 3 * it.accepted))
                     .append((char) it.floor));
             rounds.forEach(it -> key.append((char) (it.stage + 5 * it.epoch + 15 * it.after))
-                    .append((char) it.votes)
+                    .append((char) (it.votes + 16 * it.ballot))
                     .append((char) (it.value + 3 * it.accepted)));
             return key.toString();
         }
@@ -111,10 +115,10 @@ final class ConsensusModel {
 
     /** A state whose results are not linearizable, if there is one. */
     Optional<String> violation() {
-        Acceptor owner = new Acceptor(0, 1, 1, INITIAL, 0);
+        Acceptor owner = new Acceptor(0, BLOCK, BLOCK, INITIAL, 0);
         visit(new State(
                 List.of(owner, owner, owner, new Acceptor(0, 0, 0, ABSENT, 0)),
-                Collections.nCopies(operations.size(), new Round(IDLE, 0, 0, 0, ABSENT, 0)),
+                Collections.nCopies(operations.size(), new Round(IDLE, 0, 0, 0, 0, ABSENT, 0)),
                 0,
                 0,
                 0));
@@ -129,7 +133,7 @@ final class ConsensusModel {
                 changeRing(state);
             }
             if (bug == Bug.VOTE_AFTER_LOSS) {
-                visit(state.with(0, new Acceptor(state.epoch, 1, 1, INITIAL, 0)));
+                visit(state.with(0, new Acceptor(state.epoch, BLOCK, BLOCK, INITIAL, 0)));
             }
         }
         return Optional.empty();
@@ -152,9 +156,7 @@ final class ConsensusModel {
                     .filter(other -> state.rounds.get(other).stage == DONE)
                     .map(other -> 1 << other)
                     .sum();
-            int stage = operations.get(index) == Operation.READ ? READING : PREPARING;
-            IntStream.rangeClosed(0, state.epoch)
-                    .forEach(epoch -> visit(state.with(index, new Round(stage, epoch, 0, 0, ABSENT, done))));
+            begin(state, index, done);
             return;
         }
         for (int acceptor = 0; acceptor < ACCEPTORS; acceptor++) {
@@ -171,19 +173,57 @@ final class ConsensusModel {
             // A read that has written nothing has no late requests.
             int votes = round.stage == READING ? OLD_OWNERS | NEW_OWNERS : isAccepted ? round.votes : 0;
             visit(state.with(
-                    index, new Round(isAccepted ? DONE : ACCEPTING, round.epoch, votes, 0, round.value, round.after)));
+                    index,
+                    new Round(
+                            isAccepted ? DONE : ACCEPTING,
+                            round.epoch,
+                            round.ballot,
+                            votes,
+                            0,
+                            round.value,
+                            round.after)));
+        }
+    }
+
+    private void begin(State state, int index, int done) {
+        boolean isRead = operations.get(index) == Operation.READ;
+        for (int epoch = 0; epoch <= state.epoch; epoch++) {
+            visit(state.with(
+                    index, isRead ? new Round(READING, epoch, 0, 0, 0, ABSENT, done) : prepare(index, epoch, done)));
+        }
+        if (isRead) {
+            return;
+        }
+        chain(state, index, done, new Round(DONE, 0, BLOCK, 0, 0, INITIAL, 0), INITIAL);
+        for (int other = 0; other < operations.size(); other++) {
+            Round earlier = state.rounds.get(other);
+            if (earlier.stage == DONE && earlier.ballot > 0) {
+                chain(state, index, done, earlier, after(other, earlier.value));
+            }
+        }
+    }
+
+    private Round prepare(int index, int epoch, int done) {
+        return new Round(PREPARING, epoch, BLOCK * (2 + epoch * operations.size() + index), 0, 0, ABSENT, done);
+    }
+
+    private void chain(State state, int index, int done, Round decided, int value) {
+        int ballot = decided.ballot + (bug == Bug.CHAIN_BEYOND_BLOCK ? BLOCK + 1 : 1);
+        if (state.rounds.stream().noneMatch(round -> round.ballot == ballot)) {
+            visit(state.with(index, new Round(ACCEPTING, decided.epoch, ballot, 0, 0, value, done)));
         }
     }
 
     private void vote(State state, int index, int number) {
         Round round = state.rounds.get(index);
         Acceptor acceptor = state.acceptors.get(number);
-        int ballot = 2 + round.epoch * operations.size() + index;
+        int ballot = round.ballot;
         int highest = Math.max(acceptor.promised, acceptor.floor);
         boolean isLater = round.stage <= PREPARING && acceptor.accepted > round.accepted;
         Round voted = new Round(
                 round.stage,
                 round.epoch,
+                ballot,
                 round.votes | 1 << number,
                 isLater ? acceptor.accepted : round.accepted,
                 isLater ? acceptor.value : round.value,
@@ -193,9 +233,7 @@ final class ConsensusModel {
                     acceptor.promised == acceptor.accepted && (round.votes == 0 || acceptor.accepted == round.accepted);
             visit(state.with(
                     index,
-                    agrees || bug == Bug.READ_WITHOUT_WRITE_BACK
-                            ? voted
-                            : new Round(PREPARING, round.epoch, 0, 0, ABSENT, round.after)));
+                    agrees || bug == Bug.READ_WITHOUT_WRITE_BACK ? voted : prepare(index, round.epoch, round.after)));
         } else if (round.stage == PREPARING && ballot > highest) {
             visit(state.with(index, voted)
                     .with(

@@ -52,7 +52,7 @@ final class Acceptor {
     /** Far below {@link Votes#REPAIR_DELAY_MILLIS}, so a vote that relies on a grant is not cast long after its range was found corrupt. */
     private static final long GRANT_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
-    /** A promise that was the last request of its key. The accept that follows needs no second read. */
+    /** A vote that was the last request of its key. The accept that follows it in its round or chain needs no second read. */
     private record Grant(KeyBallot ballot, long readNanos) {}
 
     private final NodeContext node;
@@ -63,11 +63,19 @@ final class Acceptor {
     private final Cutoffs cutoffs;
     private final ExpiredValues expired;
     private final NodeLeases leases;
+    private final Chains chains;
     private final Map<RecordKey, Deque<Step>> queues = new HashMap<>();
     private final Map<RecordKey, ProposerQueue> turns = new HashMap<>();
     private final Map<RecordKey, Grant> grants = new LinkedHashMap<>();
 
-    Acceptor(NodeContext node, LocalReplica local, VoteRecords votes, Cutoffs cutoffs, NodeLeases leases) {
+    Acceptor(
+            NodeContext node,
+            LocalReplica local,
+            VoteRecords votes,
+            Cutoffs cutoffs,
+            NodeLeases leases,
+            Chains chains) {
+        this.chains = chains;
         this.votes = votes;
         this.leases = leases;
         this.node = node;
@@ -146,6 +154,8 @@ final class Acceptor {
         private final boolean isBrief;
         private AcceptorState asked;
         private long startNanos;
+        /** When the key was last read for this vote or an earlier one of its chain. */
+        private long readNanos;
 
         Step(
                 RecordKey key,
@@ -175,6 +185,9 @@ final class Acceptor {
                     || request.ringEpoch() < node.ring().epoch()) {
                 enqueue();
             } else if (isPrepare()) {
+                if (!from.node().equals(node.self())) {
+                    chains.sawRival(key);
+                }
                 turns.computeIfAbsent(key, any -> new ProposerQueue(node, () -> turns.remove(key)))
                         .onPrepare(new ProposerQueue.Ticket(
                                 from.node(),
@@ -206,6 +219,7 @@ final class Acceptor {
 
         private void start() {
             startNanos = node.now();
+            readNanos = startNanos;
             Grant grant = grants.remove(key);
             if (startNanos - deadlineNanos >= 0) {
                 refuse(ReplicaStatus.OVERLOADED);
@@ -229,6 +243,7 @@ final class Acceptor {
                     && isAcceptOf(grant)
                     && !refusesNewHolders()
                     && local.disk().hasRoomFor(request.record())) {
+                readNanos = grant.readNanos();
                 local.append(keyspace, token, request.key(), request.record(), claim, vote(true, NO_RECORD));
             } else {
                 local.read(keyspace, token, request.key(), false, false, request.ringEpoch(), this::onState);
@@ -267,13 +282,14 @@ final class Acceptor {
 
         /** Repair may have brought a higher promise meanwhile. It is as if that had arrived just after this accept. */
         private boolean isAcceptOf(Grant grant) {
-            return asked.accepted().equals(grant.ballot())
+            return asked.accepted().proposer() == grant.ballot().proposer()
+                    && asked.accepted().number() >= grant.ballot().number()
                     && startNanos - grant.readNanos() < GRANT_NANOS
                     && floors.of(keyspace.name()) < grant.ballot().number();
         }
 
         private void noteGrant() {
-            grants.put(key, new Grant(asked.promised(), startNanos));
+            grants.put(key, new Grant(asked.promised(), readNanos));
             if (grants.size() > MOST_GRANTS) {
                 grants.remove(grants.keySet().iterator().next());
             }
@@ -393,7 +409,7 @@ final class Acceptor {
                 return;
             }
             boolean isAdmitted = local.eligibility().admitsWrite(keyspace, token, request.ringEpoch()) && counts;
-            if (isAdmitted && isPrepare()) {
+            if (isAdmitted) {
                 noteGrant();
             }
             end(isAdmitted ? ReplicaStatus.DONE : ReplicaStatus.NOT_ADMITTED, 0, shown);

@@ -69,6 +69,11 @@ final class Batch {
         return !updates.isEmpty() || commands.stream().anyMatch(Pending::needsRound);
     }
 
+    /** Whether a ballot exceeds what the commands ask for. */
+    boolean allows(KeyBallot ballot) {
+        return commands.stream().allMatch(pending -> pending.ballotFloor.orElse(0) < ballot.number());
+    }
+
     /** Makes the next ballot of this epoch exceed what the commands ask for. */
     void raise(long epoch) {
         for (Pending pending : commands) {

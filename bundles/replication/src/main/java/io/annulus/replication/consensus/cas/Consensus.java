@@ -21,6 +21,7 @@ import io.annulus.replication.replica.fence.RecordKey;
 import io.annulus.spi.consensus.AcceptorState;
 import io.annulus.spi.consensus.KeyBallot;
 import io.annulus.spi.consensus.KeyValue;
+import io.annulus.spi.consensus.Votes;
 import io.annulus.spi.message.BallotReply;
 import io.annulus.spi.message.BallotRequest;
 import io.annulus.spi.message.BriefBallotRequest;
@@ -60,11 +61,12 @@ public final class Consensus {
         this.node = node;
 
         VoteRecords votes = new VoteRecords(local.versioning(), new ReadTargets(node, reads));
-        this.acceptor = new Acceptor(node, local, votes, cutoffs, leases);
+        Chains chains = new Chains(node, this::closeChain);
+        this.acceptor = new Acceptor(node, local, votes, cutoffs, leases, chains);
         this.floors = cutoffs.floors();
         this.retention = retention;
         this.ballots = new Ballots(node.runtime().random());
-        this.shared = new Proposer.Shared(votes, ballots, new PhaseTimes(), local.eligibility());
+        this.shared = new Proposer.Shared(votes, ballots, chains, new PhaseTimes(), local.eligibility());
     }
 
     public void register(Routes routes) {
@@ -132,6 +134,20 @@ public final class Consensus {
     public void settle(
             KeyspaceState keyspace, byte[] key, KeyBallot open, int timeoutMillis, Completion<KeyOutcome> completion) {
         node.ring().place(keyspace, Token.of(key));
+        addSettling(keyspace, key, open, timeoutMillis, completion);
+    }
+
+    /** If that fails, the promise stays open for the key's next round, as that of any failed round does. */
+    private void closeChain(RecordKey key, KeyBallot last) {
+        node.keyspaces()
+                .findOnWire(key.keyspace())
+                .filter(any -> !node.isClosed())
+                .ifPresent(keyspace -> addSettling(
+                        keyspace, key.key(), last, Votes.PHASE_MILLIS, Completion.of(closed -> {}, failure -> {})));
+    }
+
+    private void addSettling(
+            KeyspaceState keyspace, byte[] key, KeyBallot open, int timeoutMillis, Completion<KeyOutcome> completion) {
         Pending read = new PendingCommand(
                 node,
                 KeyCommand.read(key, Optional.empty()),

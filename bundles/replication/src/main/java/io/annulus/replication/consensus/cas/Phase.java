@@ -138,7 +138,7 @@ final class Phase {
                 : ReadTargets.Spare.NONE;
         deferred.addAll(spare.owners());
         for (RingMember owner : placement.writers()) {
-            if (node.isReachable(owner) && !deferred.contains(owner)) {
+            if (node.isReachable(owner) && !isDeferred(owner)) {
                 ask.accept(owner);
             }
         }
@@ -165,8 +165,7 @@ final class Phase {
         return !full.isEmpty()
                 && !isMajority(
                         placement,
-                        owner -> (asked.contains(owner.node()) || deferred.contains(owner))
-                                && !full.contains(owner.node()));
+                        owner -> (asked.contains(owner.node()) || isDeferred(owner)) && !full.contains(owner.node()));
     }
 
     /** Whether no owner has stored the record or ever will. */
@@ -288,9 +287,13 @@ final class Phase {
         return reply != null && isVote(reply) && reply.storeId() == owner.storeId();
     }
 
+    private boolean isDeferred(RingMember owner) {
+        return deferred.stream().anyMatch(other -> other.node().equals(owner.node()));
+    }
+
     private boolean mayStillVote(RingMember owner) {
         return hasVoted(owner)
-                || deferred.contains(owner)
+                || isDeferred(owner)
                 || asked.contains(owner.node()) && !replies.containsKey(owner.node());
     }
 

@@ -10,6 +10,7 @@ import io.annulus.replication.node.context.KeyspaceState;
 import io.annulus.replication.node.context.NodeContext;
 import io.annulus.replication.node.context.Placement;
 import io.annulus.replication.replica.ReplicaEligibility;
+import io.annulus.replication.replica.fence.RecordKey;
 import io.annulus.spi.consensus.AcceptorState;
 import io.annulus.spi.consensus.KeyBallot;
 import io.annulus.spi.consensus.KeyValue;
@@ -34,6 +35,8 @@ import java.util.function.Supplier;
  * result. It does so even if nothing changed, because a refused condition is a read, and the value that it saw might otherwise still be undone.
  * Reads alone first only ask for the owners' states, and are done if those agree and no round is open.
  *
+ * <p>In a series of writes, a proposal carries the promise for the next, which then skips the first phase ({@link Chains}).
+ *
  * <p>The functions of updates run between the two phases, while the owners make other nodes wait for their {@link ProposerQueue}.
  */
 final class Proposer extends InFlightOperation {
@@ -57,7 +60,7 @@ final class Proposer extends InFlightOperation {
         READING,
         /** Waits for a majority's promises. */
         PREPARING,
-        /** Has the promises, and runs the functions of updates. */
+        /** Has the promises or continues a chain, and runs the functions of updates. */
         CALLING,
         /** Waits for a majority to accept the proposal. */
         PROPOSING,
@@ -76,7 +79,7 @@ final class Proposer extends InFlightOperation {
                     this == NEW || this == PARKED || this == PAUSED || this == READING || this == PROPOSING;
                 case READING, PARKED -> this == CHOOSING;
                 case PREPARING -> this == CHOOSING || this == READING;
-                case CALLING -> this == PREPARING;
+                case CALLING -> this == PREPARING || this == CHOOSING;
                 case PROPOSING -> this == CALLING;
                 case PAUSED -> this != NEW && this != PARKED && this != PAUSED && this != STOPPED;
                 case STOPPED -> true;
@@ -85,14 +88,17 @@ final class Proposer extends InFlightOperation {
     }
 
     /** What all proposers of a node use. */
-    record Shared(VoteRecords records, Ballots ballots, PhaseTimes times, ReplicaEligibility eligibility) {}
+    record Shared(
+            VoteRecords records, Ballots ballots, Chains chains, PhaseTimes times, ReplicaEligibility eligibility) {}
 
     private final NodeContext node;
     private final VoteRecords records;
     private final Ballots ballots;
+    private final Chains chains;
     private final ReplicaEligibility eligibility;
     private final KeyspaceState keyspace;
     private final byte[] key;
+    private final RecordKey name;
     private final Token token;
     private final RoundTime time;
     private final Supplier<Optional<AnnulusException>> overload;
@@ -102,6 +108,9 @@ final class Proposer extends InFlightOperation {
 
     private final DiskFullPolicy shortage = new DiskFullPolicy(waiting);
     private Batch batch;
+    /** Those of the series that the batch continues. */
+    private int earlierRounds;
+
     private Placement placement;
     private Optional<Phase> phase = Optional.empty();
     private Cancellable pause = () -> {};
@@ -124,6 +133,8 @@ final class Proposer extends InFlightOperation {
         this.pace = new ProposerBackoff(shared.times());
         this.keyspace = keyspace;
         this.key = key;
+        this.name = new RecordKey(keyspace.wireName(), key);
+        this.chains = shared.chains();
         this.token = Token.of(key);
         this.idle = idle;
         this.time = new RoundTime(node, keyspace, key);
@@ -189,6 +200,7 @@ final class Proposer extends InFlightOperation {
             retry();
         } else {
             placement = now.get();
+            earlierRounds = chains.earlierRounds(name);
             batch = new Batch(waiting, pace.expectedMillis(), ballots, keyspace.name());
             if (batch.isEmpty()) {
                 // No round would correct the estimate of the wait, and the key may be idle by now.
@@ -198,8 +210,8 @@ final class Proposer extends InFlightOperation {
             if (batch.isEmpty()) {
                 state = state.to(State.PARKED);
                 shortage.end();
-            } else if (batch.writes() && !shortage.exists()) {
-                prepare();
+            } else if (batch.needsRound() && !shortage.exists()) {
+                chainOrPrepare();
             } else {
                 state = state.to(State.READING);
                 ask(ONLY_READ, this::onStates);
@@ -230,7 +242,8 @@ final class Proposer extends InFlightOperation {
     private void onStates(List<AcceptorState> states) {
         AcceptorState first = states.get(0);
         boolean isDecided = AcceptorState.showOneValue(states, node.time().millis())
-                && states.stream().allMatch(each -> each.promised().equals(each.accepted()));
+                && states.stream()
+                        .allMatch(each -> each.promised().equals(each.accepted()) || chains.isUnused(name, each));
         shortage.onStates(states);
         if (shortage.exists() && waiting.stream().allMatch(Pending::isEnded)) {
             stop();
@@ -240,6 +253,20 @@ final class Proposer extends InFlightOperation {
         } else {
             states.forEach(each -> ballots.saw(each.promised().number()));
             prepare();
+        }
+    }
+
+    private void chainOrPrepare() {
+        Optional<AcceptorState> decided = chains.take(name, placement.epoch()).map(records.format()::decode);
+        Optional<KeyBallot> next = decided.flatMap(last -> Ballots.after(last.accepted(), batch.lowerVersions()));
+        if (next.filter(batch::allows).isEmpty()) {
+            prepare();
+        } else if (time.mayPrepare(waiting) && time.mayJudge(List.of(decided.get()), waiting)) {
+            state = state.to(State.CALLING);
+            new Turn(next.get(), decided.get().promised(), decided.get(), pace.turnMillis(batch.callMillis()))
+                    .callNext();
+        } else {
+            retry();
         }
     }
 
@@ -261,9 +288,14 @@ final class Proposer extends InFlightOperation {
                 states -> {
                     state = state.to(State.CALLING);
                     pace.gotTurn(node.millisSince(askedNanos));
-                    new Turn(ballot.get(), states, turnMillis).callNext();
+                    ballots.saw(ballot.get().number());
+                    AcceptorState latest =
+                            states.stream().reduce(AcceptorState::join).orElseThrow();
+                    chains.found(name, latest);
+                    new Turn(ballot.get(), ballot.get(), latest, turnMillis).callNext();
                 },
                 () -> {
+                    ballots.saw(ballot.get().number());
                     pace.prepareFailed(node.millisSince(askedNanos), turnMillis);
                     retry();
                 });
@@ -272,6 +304,9 @@ final class Proposer extends InFlightOperation {
     /** The time from a majority's promises to the proposal. A function that outlasts it is left behind, and a later round tries its result. */
     private final class Turn {
         private final KeyBallot ballot;
+        /** What the owners have promised. In a chain it is below the ballot. */
+        private final KeyBallot promised;
+
         private final KeyBallot accepted;
         private final KeyValue stored;
         private final long beginNanos = node.now();
@@ -279,10 +314,10 @@ final class Proposer extends InFlightOperation {
         private boolean isReading;
         private boolean isOver;
 
-        Turn(KeyBallot ballot, List<AcceptorState> states, long turnMillis) {
-            AcceptorState latest = states.stream().reduce(AcceptorState::join).orElseThrow();
+        Turn(KeyBallot ballot, KeyBallot promised, AcceptorState latest, long turnMillis) {
             KeyValue value = time.valueOf(latest);
             this.ballot = ballot;
+            this.promised = promised;
             this.accepted = latest.accepted();
             // Only this node asks about its writes without a write id. Dropping those that have ended keeps the other
             // nodes' in the list.
@@ -338,7 +373,7 @@ final class Proposer extends InFlightOperation {
                     && states.get(0).accepted().equals(accepted)
                     && states.get(0).value().value().isPresent()
                             == stored.value().isPresent()
-                    && states.stream().allMatch(each -> each.promised().equals(ballot))) {
+                    && states.stream().allMatch(each -> each.promised().equals(promised))) {
                 Batch served = new Batch(reads, 0, ballots, keyspace.name());
                 served.applyTo(stored, KeyBallot.NONE);
                 served.decided(eligibility.checked(phase.orElseThrow().receipt(Guarantee.ATOMIC)));
@@ -357,9 +392,24 @@ final class Proposer extends InFlightOperation {
                 retry();
             } else {
                 state = state.to(State.PROPOSING);
-                AcceptorState proposal = new AcceptorState(ballot, ballot, shortage.propose(batch, stored, ballot));
-                ask(records.format().encode(proposal), states -> finish());
+                send(shortage.propose(batch, stored, ballot));
             }
+        }
+
+        private void send(KeyValue value) {
+            boolean goesOn = batch.writes()
+                    && Ballots.after(ballot, 0).isPresent()
+                    && !time.mayBeDropped()
+                    && chains.expectsWrite(
+                            name,
+                            earlierRounds,
+                            value.value().map(bytes -> bytes.length).orElse(0));
+            AcceptorState proposal = new AcceptorState(goesOn ? Ballots.promiseAfter(ballot) : ballot, ballot, value);
+            byte[] encoded = records.format().encode(proposal);
+            ask(encoded, states -> {
+                chains.decided(name, proposal, encoded, batch.writes() ? earlierRounds + 1 : 0);
+                finish();
+            });
         }
     }
 

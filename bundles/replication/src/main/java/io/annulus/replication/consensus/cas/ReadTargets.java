@@ -52,7 +52,8 @@ record ReadTargets(NodeContext node, Reads reads) {
         List<RingMember> spare = new ArrayList<>();
         long patience = Math.max(LONG_PATIENCE_NANOS, usualNanos);
         for (RingMember owner : placement.writers()) {
-            if (stays.test(owner) || source.filter(owner::equals).isPresent()) {
+            if (stays.test(owner)
+                    || source.map(RingMember::node).filter(owner.node()::equals).isPresent()) {
                 patience = Math.max(patience, PATIENCE_FACTOR * reads.times().meanNanos(owner.node()));
             } else if (node.isReachable(owner)) {
                 spare.add(owner);

@@ -105,7 +105,8 @@ record RoundTime(NodeContext node, KeyspaceState keyspace, byte[] key) {
                         <= SPREAD_TOLERANCES * node.time().toleranceMillis();
     }
 
-    private boolean mayBeDropped() {
+    /** Whether the key's record goes by the time of its last round, which an open promise would hide. */
+    boolean mayBeDropped() {
         return keyspace.rules().maxTtl().isSet() && !Claims.isLeaseKey(key);
     }
 

@@ -191,7 +191,7 @@ public final class PageScan extends InFlightOperation {
     }
 
     private Message messageOf(ScanRequest request) {
-        return isOfClient && node.ring().current().orElseThrow().featureLevel() >= FeatureLevel.FIFTH
+        return isOfClient && node.ring().featureLevel() >= FeatureLevel.FIFTH
                 ? new ClientScanRequest(request)
                 : request;
     }

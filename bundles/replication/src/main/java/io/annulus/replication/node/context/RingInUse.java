@@ -104,10 +104,15 @@ public final class RingInUse implements RingView {
         return ring.isPresent() ? ring.get().epoch() : 0;
     }
 
+    /** That of the ring, or the least that may serve if there is none. */
+    public int featureLevel() {
+        Optional<Ring> ring = current();
+        return ring.isPresent() ? ring.get().featureLevel() : FeatureLevel.FOURTH;
+    }
+
     /** Whether records may hold the ranks of overwrites and updates. */
     public boolean hasRanks() {
-        Optional<Ring> ring = current();
-        return ring.isPresent() && ring.get().featureLevel() >= FeatureLevel.FIFTH;
+        return featureLevel() >= FeatureLevel.FIFTH;
     }
 
     /**

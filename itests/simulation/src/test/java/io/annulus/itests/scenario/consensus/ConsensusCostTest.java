@@ -10,6 +10,7 @@ import io.annulus.spi.message.BallotReply;
 import io.annulus.spi.runtime.Cancellable;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -36,6 +37,36 @@ class ConsensusCostTest {
         countRepliesTo(1);
         lockAndUnlock("other");
         assertEquals(4 * 3, replies);
+    }
+
+    @Test
+    void aLockAndUnlockInQuickSuccessionTakeTwoRoundTripsAndAQuarter() {
+        Runnable cycle = () -> assertTrue(ring.await(ring.acquire(1, "job", Duration.ofSeconds(10), Duration.ZERO)
+                .orElseThrow()
+                .release()));
+        lockAndUnlock("job");
+        countRepliesTo(1);
+
+        IntStream.range(0, 41).forEach(any -> cycle.run());
+        ring.seconds(1);
+
+        assertEquals((4 + 40 * 9 / 4) * 3, replies);
+    }
+
+    @Test
+    void aReadOnAnotherNodeSettlesAChainedWriteThatOneOwnerHolds() {
+        int writer = owners.get(0);
+        IntStream.range(0, 3).forEach(i -> ring.put(writer, KEY, "old", WriteOptions.defaults()));
+        Cancellable cut = ring.isolate(writer);
+        ring.keyspace(writer).put(KEY, bytes("new"), WriteOptions.defaults().withTimeoutMillis(100));
+        ring.seconds(1);
+
+        assertEquals("old", ring.get(owners.get(1), "key"));
+        cut.cancel();
+        ring.isolate(owners.get(2));
+        ring.seconds(10);
+
+        assertEquals("old", ring.get(writer, "key"));
     }
 
     @Test
