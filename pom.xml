@@ -75,6 +75,7 @@
     <module>itests/karaf</module>
     <module>integrations/spring-boot-starter</module>
     <module>benchmarks</module>
+    <module>benchmarks/interface-calls</module>
     <module>itests/cluster</module>
     <module>itests/hosts</module>
     <module>itests/jcache</module>
@@ -1072,13 +1073,6 @@
       <modules>
         <module>benchmarks/peers</module>
         <module>benchmarks/peers/cassandra-server</module>
-      </modules>
-    </profile>
-    <profile>
-      <!-- The benchmark of every interface. Its own module keeps Spring, Camel and Jedis off the class path of the other benchmarks. -->
-      <id>interfaces</id>
-      <modules>
-        <module>benchmarks/interface-calls</module>
       </modules>
     </profile>
     <profile>
