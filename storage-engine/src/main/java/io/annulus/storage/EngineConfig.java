@@ -15,6 +15,7 @@ import java.util.Objects;
  * @param reserveBytes below so many free bytes on the disk writes are refused
  * @param separateBytes records from this size on are written to value files when memtables are written out
  * @param directBytes records from this size on are written to value files at once, and to the log only where they are
+ * @param loneBytes a synced write of less than this that waits with no other stays in the log, which saves the sync of the value file
  * @param compaction bounds of merges
  */
 public record EngineConfig(
@@ -27,6 +28,7 @@ public record EngineConfig(
         long reserveBytes,
         int separateBytes,
         int directBytes,
+        int loneBytes,
         CompactionConfig compaction) {
 
     /** What separates records to value files unless measured otherwise. */
@@ -34,6 +36,9 @@ public record EngineConfig(
 
     /** What goes to value files at once; smaller records share the sync of the log. See docs/design/sstables.md. */
     public static final int DIRECT_BYTES = 32 << 10;
+
+    /** For larger records, writing them twice takes longer than a second sync. */
+    public static final int LONE_BYTES = 256 << 10;
 
     /** A little more than a log segment, an identity and a manifest begin with. */
     private static final long LEAST_FREE_BYTES = 4 << 20;

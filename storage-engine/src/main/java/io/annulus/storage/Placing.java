@@ -147,7 +147,10 @@ final class Placing {
             return new Placed(writes, fence.isRaised() ? fence.refusal() : Optional.of(noSegment()));
         }
         List<PendingWrite> admitted = admission.admitted(writes);
-        return placed(admitted, valueBytes(admitted), fence.refusal(), syncedFirst);
+        boolean staysInLog = syncedFirst
+                && admitted.size() == 1
+                && admitted.get(0).bytes() < parts.config().loneBytes();
+        return placed(admitted, staysInLog ? 0 : valueBytes(admitted), fence.refusal(), syncedFirst);
     }
 
     private StorageFullException noSegment() {

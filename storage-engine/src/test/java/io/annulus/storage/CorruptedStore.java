@@ -33,6 +33,7 @@ final class CorruptedStore implements EngineEvents {
             0,
             SEPARATE_BYTES,
             1 << 20,
+            0,
             new CompactionConfig(2, 4 << 10, 0));
 
     /** Numbers of a record that lies in a value file: 4 bytes and 8 a number. */

@@ -31,6 +31,7 @@ final class PipelineFixture {
                 0,
                 EngineConfig.SEPARATE_BYTES,
                 EngineConfig.DIRECT_BYTES,
+                EngineConfig.LONE_BYTES,
                 new CompactionConfig(1, 1 << 20, 0));
     }
 

@@ -115,6 +115,7 @@ public record DiskStorageConfig(
                 reserveBytes,
                 separateBytes,
                 EngineConfig.DIRECT_BYTES,
+                EngineConfig.LONE_BYTES,
                 compaction);
     }
 }

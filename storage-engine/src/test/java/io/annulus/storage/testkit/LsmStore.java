@@ -308,6 +308,7 @@ public final class LsmStore implements SimulatedStore, DirectoryHold {
                 RESERVE_BYTES,
                 SimulatedEngine.SEPARATE_BYTES,
                 SimulatedEngine.DIRECT_BYTES,
+                8 * SimulatedEngine.DIRECT_BYTES,
                 new CompactionConfig(2, SHARD_BYTES, 0));
     }
 

@@ -93,6 +93,7 @@ public final class SimulatedEngine implements EngineEvents {
                 reserveBytes,
                 SEPARATE_BYTES,
                 DIRECT_BYTES,
+                0,
                 compaction);
     }
 
