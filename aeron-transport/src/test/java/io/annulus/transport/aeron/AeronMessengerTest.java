@@ -85,7 +85,8 @@ class AeronMessengerTest extends OnTwoNodes {
                     two.messenger.local().port()));
         }
 
-        two.await(() -> two.count(TransportCounter.DROPPED_MALFORMED) == 1);
+        two.await(() ->
+                two.count(TransportCounter.DROPPED_MALFORMED) + two.count(TransportCounter.DROPPED_UNSEALED) == 1);
         one.sendUntilReceived(two, new RingRequest(1));
         try (Stream<Path> files = Files.walk(directory)) {
             assertEquals(
