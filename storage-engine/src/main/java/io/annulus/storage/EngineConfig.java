@@ -13,9 +13,7 @@ import java.util.Objects;
  * @param queuedReads number of reads that may wait for files
  * @param blockCacheBytes bytes of unpacked blocks of sorted tables kept in memory; 0 keeps none
  * @param reserveBytes below so many free bytes on the disk writes are refused
- * @param separateBytes records from this size on are written to value files when memtables are written out
- * @param directBytes records from this size on are written to value files at once, and to the log only where they are
- * @param loneBytes a synced write of less than this that waits with no other stays in the log, which saves the sync of the value file
+ * @param values which records go to value files, and when
  * @param compaction bounds of merges
  */
 public record EngineConfig(
@@ -26,9 +24,7 @@ public record EngineConfig(
         int queuedReads,
         long blockCacheBytes,
         long reserveBytes,
-        int separateBytes,
-        int directBytes,
-        int loneBytes,
+        ValueSizes values,
         CompactionConfig compaction) {
 
     /** What separates records to value files unless measured otherwise. */
@@ -48,6 +44,20 @@ public record EngineConfig(
 
     private static final int EARLIEST_PART = 8;
 
+    /**
+     * The sizes of records that decide where they are written.
+     *
+     * @param separateBytes records from this size on are written to value files when memtables are written out
+     * @param directBytes records from this size on are written to value files at once, and to the log only where they are
+     * @param loneBytes a synced write of less than this that waits with no other stays in the log, which saves the sync of the value file
+     */
+    public record ValueSizes(int separateBytes, int directBytes, int loneBytes) {
+        public ValueSizes {
+            atLeast("value file threshold in bytes", separateBytes, 1);
+            atLeast("direct value file threshold in bytes", directBytes, separateBytes);
+        }
+    }
+
     public EngineConfig {
         Objects.requireNonNull(compaction, "compaction");
         atLeast("memtable bytes", memtableBytes, 1 << 10);
@@ -57,8 +67,6 @@ public record EngineConfig(
         atLeast("queued reads", queuedReads, 1);
         atLeast("block cache bytes", blockCacheBytes, 0);
         atLeast("reserve bytes", reserveBytes, 0);
-        atLeast("value file threshold in bytes", separateBytes, 1);
-        atLeast("direct value file threshold in bytes", directBytes, separateBytes);
     }
 
     /** Bytes that active memtables, frozen ones and those being written out may take together. */

@@ -143,7 +143,7 @@ final class LogTail {
         earliness = new SplittableRandom(logId + segment).nextDouble();
         firstOfSegment = lastSequence + 1;
         writer = Optional.of(new SegmentWriter(next, logId, segment, lastSequence, synced));
-        large = Optional.of(values.log(segment, parts.config().directBytes()));
+        large = Optional.of(values.log(segment, parts.config().values().directBytes()));
         segmentBytes = 0;
         loggedBefore = loggedBytes;
         lack = "";
@@ -166,7 +166,7 @@ final class LogTail {
      * @throws ScarceException when there is no room or descriptor for that: then nothing counts
      */
     PendingWrite placed(PendingWrite write, boolean syncedFirst) throws IOException {
-        if (ValueLog.bytesOf(write.entry(), parts.config().directBytes()) == 0) {
+        if (ValueLog.bytesOf(write.entry(), parts.config().values().directBytes()) == 0) {
             return write;
         }
         Compression compression =

@@ -38,7 +38,8 @@ final class Placing {
         this.parts = parts;
         this.fence = fence;
         this.tail = tail;
-        this.admission = new SpaceAdmission(reserve, tail, parts.config().directBytes());
+        this.admission =
+                new SpaceAdmission(reserve, tail, parts.config().values().directBytes());
     }
 
     /** A write that has to wait for a sync: a large record is packed meanwhile. Loop, without the end of the log. */
@@ -46,7 +47,7 @@ final class Placing {
         Compression compression = write.table().options().compression();
         if (compression == Compression.NONE
                 || write.table().valueCompression().isSkipping()
-                || ValueLog.bytesOf(write.entry(), parts.config().directBytes()) == 0) {
+                || ValueLog.bytesOf(write.entry(), parts.config().values().directBytes()) == 0) {
             return write;
         }
         PackedAhead ahead =
@@ -78,7 +79,8 @@ final class Placing {
 
     /** The same for one write. */
     Optional<? extends RuntimeException> appendAndShow(PendingWrite write) {
-        if (fence.isRaised() || ValueLog.bytesOf(write.entry(), parts.config().directBytes()) > 0) {
+        if (fence.isRaised()
+                || ValueLog.bytesOf(write.entry(), parts.config().values().directBytes()) > 0) {
             return appendAndShow(List.of(write));
         }
         try {
@@ -149,7 +151,7 @@ final class Placing {
         List<PendingWrite> admitted = admission.admitted(writes);
         boolean staysInLog = syncedFirst
                 && admitted.size() == 1
-                && admitted.get(0).bytes() < parts.config().loneBytes();
+                && admitted.get(0).bytes() < parts.config().values().loneBytes();
         return placed(admitted, staysInLog ? 0 : valueBytes(admitted), fence.refusal(), syncedFirst);
     }
 
@@ -158,7 +160,7 @@ final class Placing {
     }
 
     private long valueBytes(List<PendingWrite> writes) {
-        int direct = parts.config().directBytes();
+        int direct = parts.config().values().directBytes();
         long bytes = 0;
         for (PendingWrite write : writes) {
             bytes += ValueLog.bytesOf(write.entry(), direct);

@@ -106,7 +106,7 @@ final class TableStore {
         this.retries = new Retries(parts.loop(), parts.threads().store(), this::retry);
         this.segments = new LogSegments(parts.log(), blocks.values());
         this.manifest = manifest;
-        this.files = new SSTableFiles(directory, blocks, parts.config().separateBytes(), manifest.nextFile());
+        this.files = new SSTableFiles(directory, blocks, parts.config().values().separateBytes(), manifest.nextFile());
         this.compactor = new Compactor(parts, fence, this, quarantine, jobs, pacing, reserve);
         count();
     }

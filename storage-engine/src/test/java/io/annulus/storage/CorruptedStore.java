@@ -31,9 +31,7 @@ final class CorruptedStore implements EngineEvents {
             1000,
             1 << 14,
             0,
-            SEPARATE_BYTES,
-            1 << 20,
-            0,
+            new EngineConfig.ValueSizes(SEPARATE_BYTES, 1 << 20, 0),
             new CompactionConfig(2, 4 << 10, 0));
 
     /** Numbers of a record that lies in a value file: 4 bytes and 8 a number. */

@@ -63,9 +63,8 @@ class MergesGiveWayTest {
                 1000,
                 0,
                 0,
-                EngineConfig.SEPARATE_BYTES,
-                EngineConfig.DIRECT_BYTES,
-                EngineConfig.LONE_BYTES,
+                new EngineConfig.ValueSizes(
+                        EngineConfig.SEPARATE_BYTES, EngineConfig.DIRECT_BYTES, EngineConfig.LONE_BYTES),
                 new CompactionConfig(1, 1 << 10, 0));
         engine = PipelineFixture.open(new SimulatedFiles(world.random().fork("files")), node.loop(), threads, config);
         node.loop().execute(() -> {

@@ -29,9 +29,8 @@ final class PipelineFixture {
                 1000,
                 0,
                 0,
-                EngineConfig.SEPARATE_BYTES,
-                EngineConfig.DIRECT_BYTES,
-                EngineConfig.LONE_BYTES,
+                new EngineConfig.ValueSizes(
+                        EngineConfig.SEPARATE_BYTES, EngineConfig.DIRECT_BYTES, EngineConfig.LONE_BYTES),
                 new CompactionConfig(1, 1 << 20, 0));
     }
 

@@ -260,7 +260,15 @@ class ReclaimerTest extends EngineFixture {
                 disk,
                 world,
                 new EngineConfig(
-                        RESERVE / 4, StepWorld.NEVER, 1 << 20, 1000, 1000, 0, RESERVE, 600, 2000, 0, compaction));
+                        RESERVE / 4,
+                        StepWorld.NEVER,
+                        1 << 20,
+                        1000,
+                        1000,
+                        0,
+                        RESERVE,
+                        new EngineConfig.ValueSizes(600, 2000, 0),
+                        compaction));
         Retention expiry =
                 (token, key, record, now) -> now > 0 && isDoomed(token) ? Optional.empty() : Optional.of(record);
         table = engine.table("data", new VersionedRecords(), TableOptions.DEFAULT.with(expiry));

@@ -93,7 +93,7 @@ public final class AeronMessenger extends AbstractMessenger implements AutoClose
         tickNanos = time.nanos();
         sealed = keyring.map(keys ->
                 new SealedChannels(new Sealing(keys, config.clusterName(), identity, time), time, stats, faults));
-        aeron = new EmbeddedAeron(config, identity, bind, time, sealed, stats, faults, this::onAeronError);
+        aeron = new EmbeddedAeron(config, identity, bind, time, sealed, stats, this::onAeronError);
         lanes = lanes(new Peer.Shared(config, aeron, writer, handlers, time, stats, faults));
     }
 

@@ -104,7 +104,6 @@ final class EmbeddedAeron implements AutoCloseable {
             TimeSource time,
             Optional<SealedChannels> sealed,
             TransportStats stats,
-            FaultLog faults,
             ErrorHandler errors)
             throws IOException {
         InetAddress address =
@@ -115,7 +114,7 @@ final class EmbeddedAeron implements AutoCloseable {
         this.lengths = config.lengths();
         this.sealed = sealed;
         this.stats = stats;
-        this.faults = faults;
+        this.faults = new FaultLog(time);
         this.sockets = new Sockets(time);
         this.roundTrips = new RoundTrips(sockets::retrySoon);
         this.names = new PeerNames(InetAddress::getByName, String.valueOf(endpoint.port()));

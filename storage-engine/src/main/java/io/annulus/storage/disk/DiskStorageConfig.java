@@ -113,9 +113,7 @@ public record DiskStorageConfig(
                 queues.reads(),
                 blockCacheBytes,
                 reserveBytes,
-                separateBytes,
-                EngineConfig.DIRECT_BYTES,
-                EngineConfig.LONE_BYTES,
+                new EngineConfig.ValueSizes(separateBytes, EngineConfig.DIRECT_BYTES, EngineConfig.LONE_BYTES),
                 compaction);
     }
 }

@@ -306,9 +306,8 @@ public final class LsmStore implements SimulatedStore, DirectoryHold {
                 QUEUED_READS,
                 BLOCK_CACHE_BYTES,
                 RESERVE_BYTES,
-                SimulatedEngine.SEPARATE_BYTES,
-                SimulatedEngine.DIRECT_BYTES,
-                8 * SimulatedEngine.DIRECT_BYTES,
+                new EngineConfig.ValueSizes(
+                        SimulatedEngine.SEPARATE_BYTES, SimulatedEngine.DIRECT_BYTES, 8 * SimulatedEngine.DIRECT_BYTES),
                 new CompactionConfig(2, SHARD_BYTES, 0));
     }
 

@@ -91,9 +91,7 @@ public final class SimulatedEngine implements EngineEvents {
                 1000,
                 CACHE_BYTES,
                 reserveBytes,
-                SEPARATE_BYTES,
-                DIRECT_BYTES,
-                0,
+                new EngineConfig.ValueSizes(SEPARATE_BYTES, DIRECT_BYTES, 0),
                 compaction);
     }
 
