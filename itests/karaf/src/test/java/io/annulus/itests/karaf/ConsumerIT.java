@@ -55,7 +55,9 @@ import org.osgi.framework.ServiceReference;
 @ExamReactorStrategy(PerClass.class)
 public class ConsumerIT {
 
-    private static final int ZEROS = 100_000;
+    /** Enough to go straight to a value file, which has the keyspace's compression. */
+    private static final int ZEROS = 300_000;
+
     private static final Path FILE = Path.of(System.getProperty("karaf.etc", ""), "annulus.keyspace-orders.cfg");
 
     @Inject
