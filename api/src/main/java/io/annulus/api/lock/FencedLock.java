@@ -201,7 +201,7 @@ public final class FencedLock implements Lock {
     private OverloadedException busy() {
         return new OverloadedException(
                 "Lock '" + name
-                        + "' was not acquired in time, because it waited behind this node's attempts for other locks. Retry later.",
+                        + "' was not acquired in time, because this node is too busy, for example with other locks. Retry later.",
                 Receipt.none(0));
     }
 

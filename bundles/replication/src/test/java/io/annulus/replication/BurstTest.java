@@ -24,6 +24,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** More calls at once than a node runs at a time. */
 final class BurstTest {
@@ -105,6 +107,25 @@ final class BurstTest {
         assertTrue(cluster.world.nanos() - before <= 100_000_000);
         cluster.await(keyspace.put(KEY, bytes("writes have places of their own")));
         slow.forEach(cluster::await);
+    }
+
+    /** A lock would otherwise blame the network when its time is up. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aLeaseThatWaitsForTheEventLoopLacksRoom(boolean isStalled) {
+        Cluster locking = Cluster.of(3, KeyspaceMode.LINEARIZABLE);
+        Host asking = locking.owner(KEY, 0);
+        if (isStalled) {
+            asking.node.pause(Duration.ofSeconds(1));
+        }
+
+        CompletionStage<?> lease =
+                asking.keyspace().leases().acquire("job", "me", Duration.ofSeconds(10), Duration.ZERO);
+        locking.runMillis(500);
+        assertEquals(isStalled, QueuedCall.lacksRoom(lease));
+        locking.runMillis(600);
+
+        assertEquals(isStalled, QueuedCall.lacksRoom(lease));
     }
 
     @Test

@@ -59,7 +59,8 @@ final class Acquisition extends InFlightOperation {
         this.stage = stage;
     }
 
-    void start() {
+    /** @param askedNanos when the call was made, before it waited for the event loop */
+    void start(long askedNanos) {
         hasPlace = key.leases().places().tryAcquire();
         if (!hasPlace) {
             fail(new LimitExceededException(
@@ -72,15 +73,15 @@ final class Acquisition extends InFlightOperation {
         faults = node.loop()
                 .onFault(fault -> stage.deliverFailure(new StoreClosedException(
                         "The node's event loop has stopped or is stuck. Use another node.", Receipt.none(0))));
-        awaitTurn();
+        awaitTurn(askedNanos);
     }
 
     /** Thousands of first attempts at once would all time out. Renewals and releases never wait. */
-    private void awaitTurn() {
+    private void awaitTurn(long askedNanos) {
         long timeoutNanos = TimeUnit.MILLISECONDS.toNanos(key.registers().timeoutMillis());
         long now = node.now();
-        stage.lacksRoom(true);
-        turn = Optional.of(new WindowTurn(node, key.access().acquisitions(), 0, timeoutNanos, () -> attempt(now)));
+        turn = Optional.of(
+                new WindowTurn(node, key.access().acquisitions(), 0, timeoutNanos, () -> attempt(askedNanos)));
         turn.get().take(now + Math.max(timeoutNanos / 2, deadlineNanos - now));
     }
 

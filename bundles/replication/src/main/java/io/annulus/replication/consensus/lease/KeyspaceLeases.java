@@ -45,10 +45,12 @@ public record KeyspaceLeases(
         check(name, holder, duration);
         check("wait", wait, Duration.ZERO, MOST_WAIT);
         LeaseKey key = keyOf(name);
-        long deadlineNanos = node.now() + wait.toNanos();
+        long askedNanos = node.now();
+        long deadlineNanos = askedNanos + wait.toNanos();
         StoreStage<Optional<Lease>> stage = key.newStage();
-        Runnable start =
-                () -> new Acquisition(key, newClaim(holder, duration), deadlineNanos, PAUSE.toNanos(), stage).start();
+        stage.lacksRoom(true);
+        Runnable start = () -> new Acquisition(key, newClaim(holder, duration), deadlineNanos, PAUSE.toNanos(), stage)
+                .start(askedNanos);
         if (!node.loop().tryExecute(start)) {
             stage.completeExceptionally(Failures.notQueued(node.loop(), 0));
         }
@@ -68,7 +70,7 @@ public record KeyspaceLeases(
                                 node.now() + MOST_WAIT.toNanos(),
                                 SINGLETON_PAUSE.toNanos(),
                                 stage)
-                        .start());
+                        .start(node.now()));
         node.loop().execute(() -> {
             leases.singletons().add(key, runner);
             runner.compete();
