@@ -11,11 +11,11 @@ import java.util.concurrent.TimeoutException;
  */
 public final class Waits {
 
-    private static final long LOOK_MILLIS = 100;
+    private static final long LOOK_MILLIS = 1_000;
 
     private Waits() {}
 
-    /** As {@link Future#get(long, TimeUnit)}, but an interrupt only prolongs it, by a tenth of a second at most; the interrupt stays set. */
+    /** As {@link Future#get(long, TimeUnit)}, but an interrupt only prolongs it, by a second at most; the interrupt stays set. */
     public static <T> T get(Future<T> future, long millis) throws ExecutionException, TimeoutException {
         boolean isInterrupted = Thread.interrupted();
         long leftMillis = millis;

@@ -1,7 +1,7 @@
 package io.annulus.replication;
 
+import io.annulus.replication.keyspace.feed.SubscriptionLimits;
 import io.annulus.api.cluster.MemberView;
-import io.annulus.api.feed.Subscription;
 import io.annulus.api.ring.RingState;
 import io.annulus.api.ring.Token;
 import io.annulus.api.version.Dot;
@@ -100,7 +100,6 @@ import io.annulus.spi.storage.TableSpec;
 import io.annulus.spi.version.RecordFormat;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 
@@ -138,7 +137,7 @@ final class RequestPath {
     private final WriterStore writers;
     private final Pages pages;
     private final ByKind<KeyProtocol> protocols;
-    private final Semaphore subscriptions = new Semaphore(Subscription.MOST);
+    private final SubscriptionLimits subscriptions;
     private final LeaseSweep leaseSweep;
     final NodeLeases leases;
     final Consensus consensus;
@@ -205,6 +204,7 @@ final class RequestPath {
                 node, versioning, new BallotFloors(storage.system()), new ExpiredValues(node, local, versioning));
         leases = new NodeLeases(node, storage);
         consensus = new Consensus(node, reads, local, cutoffs, retention, leases, admission);
+        subscriptions = new SubscriptionLimits(node.now());
         operations = new Operations(node, admission, discards::count, writeIds);
         pages = new Pages(node, reads, consensus, versioning);
         leaseSweep = new LeaseSweep(pages, leases);

@@ -25,7 +25,7 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** More calls at once than a node runs at a time. */
 final class BurstTest {
@@ -111,21 +111,40 @@ final class BurstTest {
 
     /** A lock would otherwise blame the network when its time is up. */
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void aLeaseThatWaitsForTheEventLoopLacksRoom(boolean isStalled) {
+    @CsvSource({"-1, false", "0, true", "50, true"})
+    void aLeaseIsHeldUpByAStallOfItsNodeAndNotByOtherOwners(int stallAtMillis, boolean isHeldUp) {
         Cluster locking = Cluster.of(3, KeyspaceMode.LINEARIZABLE);
         Host asking = locking.owner(KEY, 0);
-        if (isStalled) {
+        locking.runMillis(1_000);
+        locking.owner(KEY, 1).node.pause(Duration.ofSeconds(3));
+        locking.owner(KEY, 2).node.pause(Duration.ofSeconds(3));
+
+        QueuedCall lease =
+                (QueuedCall) asking.keyspace().leases().acquire("job", "me", Duration.ofSeconds(10), Duration.ZERO);
+        if (stallAtMillis > 0) {
+            locking.runMillis(stallAtMillis);
+        }
+        if (stallAtMillis >= 0) {
             asking.node.pause(Duration.ofSeconds(1));
         }
-
-        CompletionStage<?> lease =
-                asking.keyspace().leases().acquire("job", "me", Duration.ofSeconds(10), Duration.ZERO);
         locking.runMillis(500);
-        assertEquals(isStalled, QueuedCall.lacksRoom(lease));
+        assertEquals(isHeldUp, lease.isHeldUp());
         locking.runMillis(600);
 
-        assertEquals(isStalled, QueuedCall.lacksRoom(lease));
+        assertEquals(isHeldUp, lease.isHeldUp());
+    }
+
+    @Test
+    void watchesThatOpenTogetherReadAFewAtATime() {
+        Set<Integer> called = new HashSet<>();
+        IntStream.range(0, 2_000).forEach(i -> keyspace.watch(key(i), (key, now) -> called.add(i)));
+
+        cluster.await(keyspace.put(KEY, bytes("a")));
+
+        int queued = host.replication.annulus().status().load().operations();
+        assertTrue(queued < 2 * RUNNING, queued + " reads were queued or running");
+        cluster.runMillis(1_000);
+        assertEquals(2_000, called.size());
     }
 
     @Test

@@ -1,5 +1,9 @@
 package io.annulus.replication;
 
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.TimeUnit;
+import io.annulus.spi.health.Callbacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -58,6 +62,29 @@ class StoreStageTest {
         assertFalse(all.isDone());
         delivery.run();
         assertEquals("tea", joined.join());
+    }
+
+    /** Thousands of threads that each look ten times a second take the event loop's core. */
+    @Test
+    void aWaitingThreadLooksAtItsCallbacksLessAndLessOften() {
+        AtomicInteger looks = new AtomicInteger();
+        StoreStage<String> late = new StoreStage<>(new Callbacks() {
+            @Override
+            public void execute(Runnable task) {
+                callbacks.add(task);
+            }
+
+            @Override
+            public boolean isStarved() {
+                looks.incrementAndGet();
+                return false;
+            }
+        });
+        late.deliver("tea");
+
+        assertThrows(TimeoutException.class, () -> late.get(700, TimeUnit.MILLISECONDS));
+
+        assertEquals(3, looks.get());
     }
 
     @Test

@@ -1,11 +1,11 @@
 package io.annulus.runtime.system;
 
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.Set;
 import io.annulus.spi.health.LoopFault;
 import io.annulus.spi.runtime.Cancellable;
 import io.annulus.spi.text.EscapedLog;
-import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -20,7 +20,9 @@ final class LoopMonitor {
     private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(LoopMonitor.class));
 
     private final Thread thread;
-    private final List<Consumer<LoopFault>> listeners = new CopyOnWriteArrayList<>();
+
+    /** Each lease has one, so adding and removing must not copy them all. */
+    private final Set<Consumer<LoopFault>> listeners = ConcurrentHashMap.newKeySet();
 
     /** Written by the loop, read by the watchdog. */
     private final AtomicLong steps = new AtomicLong();

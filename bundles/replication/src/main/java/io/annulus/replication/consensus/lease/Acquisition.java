@@ -38,6 +38,7 @@ final class Acquisition extends InFlightOperation {
     private final Claim claim;
     private final long deadlineNanos;
     private final long mostPauseNanos;
+    private final LocalDelay delay;
     private final StoreStage<Optional<Lease>> stage;
 
     private boolean isFailing;
@@ -49,8 +50,12 @@ final class Acquisition extends InFlightOperation {
     private Cancellable timer = () -> {};
     private Cancellable faults = () -> {};
 
-    /** @param mostPauseNanos between two reads */
-    Acquisition(LeaseKey key, Claim claim, long deadlineNanos, long mostPauseNanos, StoreStage<Optional<Lease>> stage) {
+    /**
+     * @param mostPauseNanos between two reads
+     * @param delay began before the call waited for the event loop
+     */
+    Acquisition(LeaseKey key, Claim claim, long deadlineNanos, long mostPauseNanos, LocalDelay delay, StoreStage<Optional<Lease>> stage) {
+        this.delay = delay;
         this.key = key;
         this.node = key.node();
         this.claim = claim;
@@ -59,8 +64,7 @@ final class Acquisition extends InFlightOperation {
         this.stage = stage;
     }
 
-    /** @param askedNanos when the call was made, before it waited for the event loop */
-    void start(long askedNanos) {
+    void start() {
         hasPlace = key.leases().places().tryAcquire();
         if (!hasPlace) {
             fail(new LimitExceededException(
@@ -73,36 +77,40 @@ final class Acquisition extends InFlightOperation {
         faults = node.loop()
                 .onFault(fault -> stage.deliverFailure(new StoreClosedException(
                         "The node's event loop has stopped or is stuck. Use another node.", Receipt.none(0))));
-        awaitTurn(askedNanos);
+        awaitTurn();
     }
 
     /** Thousands of first attempts at once would all time out. Renewals and releases never wait. */
-    private void awaitTurn(long askedNanos) {
+    private void awaitTurn() {
         long timeoutNanos = TimeUnit.MILLISECONDS.toNanos(key.registers().timeoutMillis());
         long now = node.now();
         turn = Optional.of(
-                new WindowTurn(node, key.access().acquisitions(), 0, timeoutNanos, () -> attempt(askedNanos)));
+                new WindowTurn(node, key.access().acquisitions(), 0, timeoutNanos, this::attempt));
         turn.get().take(now + Math.max(timeoutNanos / 2, deadlineNanos - now));
     }
 
-    private void attempt(long askedNanos) {
+    private void attempt() {
         if (!goesOn()) {
             return;
         }
         if (turn.get().hasEnded()) {
-            fail(new OverloadedException(
-                    "Lease '" + key.name()
-                            + "' was not acquired in time, because it waited behind this node's attempts for other leases. Retry later.",
-                    Receipt.none(0)));
+            fail(tooBusy());
             return;
         }
         hasAttempted = true;
-        stage.lacksRoom(node.millisSince(askedNanos) > MOST_BRIEF_MILLIS);
+        delay.started();
         if (key.leases().isLikelyFree(key, claim)) {
             take(Stored.FREE);
         } else {
             look();
         }
+    }
+
+    private OverloadedException tooBusy() {
+        return new OverloadedException(
+                "Lease '" + key.name()
+                        + "' was not acquired in time, because this node is too busy, for example with other leases. Retry later.",
+                Receipt.none(0));
     }
 
     private void endTurn() {
@@ -252,7 +260,7 @@ final class Acquisition extends InFlightOperation {
             // Owners on copied directories also refuse a claim that is only being moved.
             holdBack(NodeLeases.COPIED);
         } else if (!lookAgain(claim.durationNanos() / LOOKS)) {
-            fail(cause);
+            fail(cause instanceof UnavailableException && delay.dominates() ? tooBusy() : cause);
         } else if (!isFailing) {
             isFailing = true;
             LOG.warn("Acquiring lease '{}' failed, and is tried again: {}", key.name(), cause.getMessage());
@@ -261,6 +269,7 @@ final class Acquisition extends InFlightOperation {
 
     private boolean lookAgain(long pauseNanos) {
         endTurn();
+        delay.rests();
         long leftNanos = deadlineNanos - node.now();
         if (leftNanos > 0 && !node.isClosed()) {
             timer = node.loop().schedule(Math.min(Math.min(pauseNanos, mostPauseNanos), leftNanos), this::look);
@@ -279,6 +288,7 @@ final class Acquisition extends InFlightOperation {
             key.leases().places().release();
         }
         endTurn();
+        delay.ended();
         faults.cancel();
         node.inFlight().ended(this);
     }

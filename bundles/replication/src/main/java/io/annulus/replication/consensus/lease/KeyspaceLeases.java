@@ -45,12 +45,12 @@ public record KeyspaceLeases(
         check(name, holder, duration);
         check("wait", wait, Duration.ZERO, MOST_WAIT);
         LeaseKey key = keyOf(name);
-        long askedNanos = node.now();
-        long deadlineNanos = askedNanos + wait.toNanos();
+        long deadlineNanos = node.now() + wait.toNanos();
         StoreStage<Optional<Lease>> stage = key.newStage();
-        stage.lacksRoom(true);
-        Runnable start = () -> new Acquisition(key, newClaim(holder, duration), deadlineNanos, PAUSE.toNanos(), stage)
-                .start(askedNanos);
+        LocalDelay delay = new LocalDelay(node);
+        stage.heldUpIf(delay::dominates);
+        Runnable start = () -> new Acquisition(key, newClaim(holder, duration), deadlineNanos, PAUSE.toNanos(), delay, stage)
+                .start();
         if (!node.loop().tryExecute(start)) {
             stage.completeExceptionally(Failures.notQueued(node.loop(), 0));
         }
@@ -69,8 +69,9 @@ public record KeyspaceLeases(
                                 newClaim(holder, duration),
                                 node.now() + MOST_WAIT.toNanos(),
                                 SINGLETON_PAUSE.toNanos(),
+new LocalDelay(node),
                                 stage)
-                        .start(node.now()));
+                        .start());
         node.loop().execute(() -> {
             leases.singletons().add(key, runner);
             runner.compete();

@@ -1,5 +1,6 @@
 package io.annulus.replication.keyspace.feed;
 
+import io.annulus.replication.node.context.WindowTurn;
 import io.annulus.api.ReadResult;
 import io.annulus.api.Receipt;
 import io.annulus.api.cluster.NodeId;
@@ -31,6 +32,9 @@ public final class KeyWatch extends Listening {
     /** An owner that restarts forgets the request, and is asked again after this time. */
     private static final int REPLY_MILLIS = OutlineHandler.WAIT_MILLIS + 1_000;
 
+    private static final int TURN_MILLIS = 500;
+    private static final long MOST_QUEUED_NANOS = TimeUnit.MINUTES.toNanos(5);
+
     private final Versioning versioning;
     private final byte[] key;
     private final Supplier<CompletionStage<ReadResult>> read;
@@ -41,6 +45,7 @@ public final class KeyWatch extends Listening {
     private OptionalLong delivered = OptionalLong.empty();
     private boolean isStale = true;
     private boolean isReading;
+    private Optional<WindowTurn> turn = Optional.empty();
     private Cancellable timer = () -> {};
 
     /**
@@ -73,7 +78,7 @@ public final class KeyWatch extends Listening {
         }
         timer.cancel();
         if (isStale) {
-            readKey();
+            awaitTurn();
             return;
         }
         Optional<Placement> placement = node.ring().placeAgain(keyspace, Token.of(key));
@@ -93,12 +98,28 @@ public final class KeyWatch extends Listening {
         }
     }
 
+    private void awaitTurn() {
+        isReading = true;
+        turn = Optional.of(new WindowTurn(node, subscriber.limits().watchReads(), 0, MOST_QUEUED_NANOS, this::readKey));
+        turn.get().take(node.now() + MOST_QUEUED_NANOS);
+    }
+
+    /** The turn ends before the listener is called, and a read that lacks its owners gives it up early. */
+    private CompletionStage<ReadResult> readIn(WindowTurn own) {
+        Cancellable slow = node.after(TURN_MILLIS, () -> own.end(false));
+        CompletionStage<ReadResult> reading = read.get();
+        reading.whenComplete((result, failure) -> node.loop().execute(() -> {
+            slow.cancel();
+            own.end(failure == null);
+        }));
+        return reading;
+    }
+
     private void readKey() {
         isStale = false;
-        isReading = true;
         OptionalLong known = delivered;
         deliver(
-                read.get(),
+                readIn(turn.orElseThrow()),
                 result -> {
                     if (!known.equals(OptionalLong.of(result.tag()))) {
                         tell(listener -> listener.onChange(key.clone(), merge.apply(result)));

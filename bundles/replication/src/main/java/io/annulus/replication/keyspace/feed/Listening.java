@@ -57,7 +57,7 @@ abstract class Listening extends InFlightOperation implements Subscription {
      * @throws AnnulusException if the node has too many subscriptions or does not take tasks
      */
     public final Subscription start() {
-        if (!subscriber.places().tryAcquire()) {
+        if (!subscriber.limits().places().tryAcquire()) {
             throw new LimitExceededException(
                     "This node already has " + MOST
                             + " watches and feeds. Close some, or follow one change feed instead of watching many keys.",
@@ -67,7 +67,7 @@ abstract class Listening extends InFlightOperation implements Subscription {
             node.inFlight().begin(this);
             step();
         })) {
-            subscriber.places().release();
+            subscriber.limits().places().release();
             throw Failures.notQueued(node.loop(), 0);
         }
         return this;
@@ -184,7 +184,7 @@ abstract class Listening extends InFlightOperation implements Subscription {
     private boolean end() {
         boolean isFirst = !isOver.getAndSet(true);
         if (isFirst) {
-            subscriber.places().release();
+            subscriber.limits().places().release();
             problem.cancel();
         }
         return isFirst;

@@ -24,7 +24,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -34,14 +33,13 @@ public final class Notifications implements Subscriptions {
     private final CheckedKeys keys;
     private final Caller caller;
     private final RecordFormat versioning;
-    private final Semaphore subscriptions;
+    private final SubscriptionLimits limits;
 
-    /** @param subscriptions one permit for each further watch or feed of the node */
-    public Notifications(CheckedKeys keys, RecordFormat versioning, Semaphore subscriptions) {
+    public Notifications(CheckedKeys keys, RecordFormat versioning, SubscriptionLimits limits) {
         this.keys = keys;
         this.caller = keys.caller();
         this.versioning = versioning;
-        this.subscriptions = subscriptions;
+        this.limits = limits;
     }
 
     /** Without syncs there are no atomic reads, so a session keeps the watch from going back, until a crash undoes what it saw. */
@@ -144,6 +142,6 @@ public final class Notifications implements Subscriptions {
     }
 
     private Subscriber subscriber(KeyListener listener) {
-        return new Subscriber(caller, subscriptions, Objects.requireNonNull(listener, "listener"));
+        return new Subscriber(caller, limits, Objects.requireNonNull(listener, "listener"));
     }
 }

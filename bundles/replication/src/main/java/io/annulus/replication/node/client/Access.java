@@ -103,7 +103,7 @@ public final class Access {
         this.window = Window.ofWrites(measuredNanos, clients.admission()::windowBytes);
         this.runningReads = Window.of(clients.admission()::windowOperations);
         this.runningWrites = Window.of(clients.admission()::windowOperations);
-        this.acquisitions = Window.ofWrites(measuredNanos, () -> Long.MAX_VALUE);
+        this.acquisitions = Window.adaptive(measuredNanos);
         this.reads = new LargeReads(clients.admission());
     }
 

@@ -1,5 +1,6 @@
 package io.annulus.replication.node.client;
 
+import java.util.function.BooleanSupplier;
 import io.annulus.internal.task.QueuedCall;
 import io.annulus.internal.task.Waits;
 import io.annulus.spi.health.Callbacks;
@@ -27,7 +28,8 @@ import java.util.function.Function;
  */
 public final class StoreStage<T> extends CompletableFuture<T> implements QueuedCall {
 
-    private static final long LOOK_NANOS = 100_000_000L;
+    private static final long FIRST_LOOK_NANOS = 100_000_000L;
+    private static final int MOST_DOUBLINGS = 3;
 
     private static final VarHandle WAITER = waiterHandle();
 
@@ -48,11 +50,16 @@ public final class StoreStage<T> extends CompletableFuture<T> implements QueuedC
     /** Completes this stage; set when the outcome is queued, read by waiting threads. */
     private volatile Runnable delivery;
 
-    /** Written by the caller's thread or the event loop, read by waiting threads. */
+    /** Set by the caller's thread before the call returns. */
+    private volatile BooleanSupplier isHeldUp = () -> false;
+
     private volatile boolean lacksRoom;
 
     /** Set with {@link #lacksRoom} by the caller's thread, which alone runs it. */
     private Runnable onRetry = () -> {};
+
+    /** How often waiting threads have found the callbacks running. They may lose a count. */
+    private int looks;
 
     public StoreStage(Callbacks callbacks) {
         this.callbacks = callbacks;
@@ -88,11 +95,17 @@ public final class StoreStage<T> extends CompletableFuture<T> implements QueuedC
     /** @param retried runs if the caller does not take the refusal for an answer */
     public void refusedForRoom(Runnable retried) {
         source.onRetry = retried;
-        lacksRoom(true);
+        source.lacksRoom = true;
     }
 
-    public void lacksRoom(boolean isLacking) {
-        source.lacksRoom = isLacking;
+    @Override
+    public boolean isHeldUp() {
+        return source.isHeldUp.getAsBoolean();
+    }
+
+    /** @param test called by waiting threads */
+    public void heldUpIf(BooleanSupplier test) {
+        source.isHeldUp = test;
     }
 
     @Override
@@ -107,15 +120,19 @@ public final class StoreStage<T> extends CompletableFuture<T> implements QueuedC
 
     @Override
     public T get(long timeout, TimeUnit unit) throws InterruptedException, ExecutionException, TimeoutException {
-        for (long leftNanos = unit.toNanos(timeout); ; leftNanos -= LOOK_NANOS) {
+        long leftNanos = unit.toNanos(timeout);
+        while (true) {
+            long lookNanos = Math.min(leftNanos, nextLookNanos());
+            leftNanos -= lookNanos;
             try {
-                return super.get(Math.min(leftNanos, LOOK_NANOS), TimeUnit.NANOSECONDS);
+                return super.get(lookNanos, TimeUnit.NANOSECONDS);
             } catch (TimeoutException e) {
                 Runnable queued = source.delivery;
                 if (queued != null && callbacks.isStarved()) {
+                    looks = 0;
                     queued.run();
                 }
-                if (leftNanos <= LOOK_NANOS && !isDone()) {
+                if (leftNanos == 0 && !isDone()) {
                     throw e;
                 }
             }
@@ -144,6 +161,13 @@ public final class StoreStage<T> extends CompletableFuture<T> implements QueuedC
         }
     }
 
+    /** Waiting threads wake up to see whether the callbacks are starved. At a fixed rate, thousands of them would keep the event loop from its core. */
+    private long nextLookNanos() {
+        int doublings = looks;
+        looks = Math.min(doublings + 1, MOST_DOUBLINGS);
+        return FIRST_LOOK_NANOS << doublings;
+    }
+
     /** Returns when the outcome is known or the thread is interrupted, but not always with the stage complete. */
     private void offerToDeliver() {
         Thread self = Thread.currentThread();
@@ -152,7 +176,7 @@ public final class StoreStage<T> extends CompletableFuture<T> implements QueuedC
         }
         whenComplete((result, failure) -> LockSupport.unpark(source.waiter));
         while (source.delivery == null && !isDone() && !self.isInterrupted()) {
-            LockSupport.parkNanos(this, LOOK_NANOS);
+            LockSupport.parkNanos(this, nextLookNanos());
         }
         if (!WAITER.compareAndSet(source, self, null)) {
             // Any other callback may block. One of allOf or thenCombine derives no stage from this one.

@@ -43,6 +43,11 @@ public final class Window {
         return new Window(adaptive::get, mostBytes, Optional.of(adaptive));
     }
 
+    /** As {@link #ofWrites}, for operations whose bytes do not matter. */
+    public static Window adaptive(long nowNanos) {
+        return ofWrites(nowNanos, () -> Long.MAX_VALUE);
+    }
+
     public static Window of(IntSupplier limit) {
         return new Window(limit, () -> Long.MAX_VALUE, Optional.empty());
     }
