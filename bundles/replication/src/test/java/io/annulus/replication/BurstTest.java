@@ -1,5 +1,8 @@
 package io.annulus.replication;
 
+import io.annulus.api.WriteOptions;
+import io.annulus.api.Context;
+import io.annulus.api.bulk.Cursor;
 import static io.annulus.replication.Cluster.bytes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -92,6 +95,37 @@ final class BurstTest {
 
         puts.subList(0, 800).forEach(cluster::await);
         puts.subList(820, 1_000).forEach(put -> cluster.failure(OverloadedException.class, put));
+    }
+
+    @Test
+    void pagesWaitForRoomInsteadOfBeingRefusedForTheirGreatestSize() {
+        calls(200, i -> keyspace.iterate(Cursor.start(), ReadOptions.defaults()))
+                .forEach(page -> assertEquals(List.of(), cluster.await(page).items()));
+    }
+
+    @Test
+    void smallWritesBesideLargeSiblingsWaitForRoomInOrder() {
+        Cluster causal = Cluster.of(3, KeyspaceMode.CAUSAL);
+        Host writer = causal.host(0);
+        Keyspace large = writer.keyspace();
+        IntStream.range(0, 40).forEach(i -> causal.await(large.put(key(i), new byte[1_000_000])));
+        causal.settle();
+        causal.host(1).node.pause(Duration.ofSeconds(1));
+        causal.host(2).node.pause(Duration.ofSeconds(1));
+
+        WriteOptions beside = WriteOptions.defaults().withContext(Context.NONE).withTimeoutMillis(10_000);
+        List<CompletionStage<WriteResult>> first = calls(40, i -> large.put(key(i), bytes("a"), beside));
+        List<CompletionStage<WriteResult>> second = calls(40, i -> large.put(key(i), bytes("b"), beside));
+        causal.runMillis(500);
+
+        long sent = IntStream.range(0, 40)
+                .filter(i -> causal.heldValues(writer, key(i)).size() > 1)
+                .count();
+        assertTrue(sent < 20, sent + " records of 1 MB were in flight");
+        first.forEach(put -> assertEquals(2, causal.await(put).siblings()));
+        second.forEach(put -> assertEquals(3, causal.await(put).siblings()));
+        causal.settle();
+        assertTrue(writer.isQuiet());
     }
 
     @Test

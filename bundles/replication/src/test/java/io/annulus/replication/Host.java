@@ -85,14 +85,14 @@ final class Host {
     boolean isQuiet() {
         return path().node.requests().size() == 0
                 && path().node.inFlight().count() == 0
-                && path().writes.openChains() == 0;
+                && path().writes.isIdle();
     }
 
     @Override
     public String toString() {
         return node + ": " + path().node.requests().size() + " requests, "
                 + path().node.inFlight().count() + " under way, "
-                + path().writes.openChains() + " chains, "
+                + (path().writes.isIdle() ? "no" : "open") + " writes, "
                 + path().hints.status().records() + " hints";
     }
 }

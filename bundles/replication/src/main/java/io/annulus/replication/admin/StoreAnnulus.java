@@ -248,7 +248,7 @@ public final class StoreAnnulus implements Annulus, Monitored, MapHost.Source {
         byte[] own = key.clone();
         GetCommand command = new GetCommand(Token.of(own), own, ReadOptions.one(), timeoutMillis);
         operations.submit(
-                new Asked(keyspace, Operation.ENDPOINTS, Optional.empty(), false),
+                new Asked(keyspace, Operation.ENDPOINTS, Optional.empty(), Asked.Scope.KEY),
                 administration.computeIfAbsent(keyspace, name -> clients.own(name, Callbacks.NODE)),
                 own.length,
                 timeoutMillis,

@@ -52,7 +52,7 @@ public record Pages(NodeContext node, Reads reads, Consensus consensus, RecordFo
 
     public StoreStage<Page> scan(
             Caller caller, Cursor cursor, ReadOptions options, BiConsumer<PageScan, Cursor> start) {
-        return caller.run(Operation.GET, ScanHandler.PAGE_BYTES, options.timeoutMillis(), (keyspace, left, done) -> {
+        return caller.readPage(options.timeoutMillis(), (keyspace, left, done) -> {
             if (caller.awaitsRestore()) {
                 throw caller.restoreRefusal();
             }

@@ -13,10 +13,26 @@ import java.util.Optional;
 
 /**
  * What a consumer asked for.
- *
- * @param compound whether it is carried out by other operations, which are counted themselves
  */
-public record Asked(String keyspace, Operation operation, Optional<WriteId> writeId, boolean compound) {
+public record Asked(String keyspace, Operation operation, Optional<WriteId> writeId, Scope scope) {
+
+    /** What an operation covers. */
+    public enum Scope {
+        /** One key. */
+        KEY,
+        /** A page of an iteration, whose size is unknown until it is read. */
+        PAGE,
+        /** Other operations, which are counted themselves. */
+        STEPS
+    }
+
+    boolean compound() {
+        return scope != Scope.KEY;
+    }
+
+    boolean isPage() {
+        return scope == Scope.PAGE;
+    }
 
     boolean onlyReads() {
         return operation == Operation.GET || operation == Operation.ENDPOINTS;
@@ -24,12 +40,12 @@ public record Asked(String keyspace, Operation operation, Optional<WriteId> writ
 
     /** Whether it reads one key. */
     boolean isRead() {
-        return !compound && operation == Operation.GET;
+        return !compound() && operation == Operation.GET;
     }
 
     /** Whether it changes one key, and therefore needs a place in the window of writes. */
     boolean isWrite() {
-        return !compound && mayWrite();
+        return !compound() && mayWrite();
     }
 
     boolean mayWrite() {

@@ -165,7 +165,7 @@ public record Caller(
     public <T> StoreStage<T> submit(
             Operation kind, Optional<WriteId> id, long bytes, int timeoutMillis, StoreStage<T> stage, Body<T> body) {
         operations.submit(
-                new Asked(settings().name(), kind, id, false), access, bytes, orDefault(timeoutMillis), stage, body);
+                new Asked(settings().name(), kind, id, Asked.Scope.KEY), access, bytes, orDefault(timeoutMillis), stage, body);
         return stage;
     }
 
@@ -174,9 +174,17 @@ public record Caller(
         return run(kind, bytes, timeoutMillis, newStage(), body);
     }
 
-    /** The same with a stage that the operation knows. */
+    /** Reads a page of an iteration, once the consumer has room for a full one. */
+    public <T> StoreStage<T> readPage(int timeoutMillis, Body<T> body) {
+        Asked asked = new Asked(settings().name(), Operation.GET, Optional.empty(), Asked.Scope.PAGE);
+        StoreStage<T> stage = newStage();
+        operations.submit(asked, access, 0, orDefault(timeoutMillis), stage, body);
+        return stage;
+    }
+
+    /** As {@link #run}, with a stage that the operation knows. */
     public <T> StoreStage<T> run(Operation kind, long bytes, int timeoutMillis, StoreStage<T> stage, Body<T> body) {
-        Asked asked = new Asked(settings().name(), kind, Optional.empty(), true);
+        Asked asked = new Asked(settings().name(), kind, Optional.empty(), Asked.Scope.STEPS);
         operations.submit(asked, access, bytes, orDefault(timeoutMillis), stage, body);
         return stage;
     }

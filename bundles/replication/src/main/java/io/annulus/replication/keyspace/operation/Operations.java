@@ -228,15 +228,22 @@ public final class Operations {
             if (ended || !hasWaitedInVain() && isHeld(this::pace)) {
                 return;
             }
-            Optional<Window> window = asked.isWrite()
-                    ? Optional.of(access.window())
-                    : access.reads().window().filter(any -> asked.isRead());
+            Optional<Window> window = window();
             if (window.isPresent() && !hasWaitedInVain()) {
                 turn = Optional.of(new WindowTurn(node, window.get(), bytes, timeoutNanos(), this::dequeue));
                 turn.get().take(patienceNanos());
             } else {
                 dequeue();
             }
+        }
+
+        private Optional<Window> window() {
+            if (asked.isWrite()) {
+                return Optional.of(access.window());
+            }
+            return asked.isPage()
+                    ? Optional.of(access.reads().pages())
+                    : access.reads().window().filter(any -> asked.isRead());
         }
 
         private boolean isHeld(Runnable again) {
@@ -246,7 +253,7 @@ public final class Operations {
         private void dequeue() {
             queuedNanos = node.now() - beginNanos;
             // The results of a long queue of reads must not pile up behind slow callbacks.
-            Optional<AnnulusException> refusal = asked.isRead() ? access.blocked() : Optional.empty();
+            Optional<AnnulusException> refusal = asked.isRead() || asked.isPage() ? access.blocked() : Optional.empty();
             refusal.ifPresentOrElse(this::onFailure, this::start);
         }
 

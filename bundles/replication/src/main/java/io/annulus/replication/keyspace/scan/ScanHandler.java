@@ -1,5 +1,6 @@
 package io.annulus.replication.keyspace.scan;
 
+import io.annulus.replication.node.load.LargeReads;
 import io.annulus.api.admin.KeyspaceRange;
 import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.Token;
@@ -33,7 +34,7 @@ import java.util.stream.IntStream;
 /** Answers a request for a page or the hash of an arc. A corrupt range or a replica that is not admitted gives no answer, never an empty one. Owned by the event loop. */
 public final class ScanHandler {
     /** The size of a page, unless its first record is larger. */
-    public static final int PAGE_BYTES = 1 << 20;
+    public static final int PAGE_BYTES = LargeReads.PAGE_BYTES;
 
     private static final int MOST_READING = 32;
     private static final long MOST_WAIT_NANOS = 200_000_000;

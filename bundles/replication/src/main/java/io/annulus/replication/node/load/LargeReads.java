@@ -4,11 +4,15 @@ import java.util.Optional;
 
 /** Has the reads of one client wait until the queues have room for their answers. Owned by the event loop. */
 public final class LargeReads {
+    /** The greatest size of a page of an iteration. */
+    public static final int PAGE_BYTES = 1 << 20;
+
     private static final int SMALL_BYTES = 2 << 10;
     private static final int WEIGHT = 16;
 
     private final Admission admission;
     private final Window window;
+    private final Window pages;
 
     /** Negative before the first answer. */
     private long meanBytes = -1;
@@ -16,6 +20,7 @@ public final class LargeReads {
     public LargeReads(Admission admission) {
         this.admission = admission;
         this.window = Window.of(() -> (int) (1 + admission.windowBytes() / (1 + expectedBytes())));
+        this.pages = Window.of(() -> (int) (1 + admission.windowBytes() / PAGE_BYTES));
     }
 
     public void answered(long bytes) {
@@ -25,6 +30,10 @@ public final class LargeReads {
     /** Empty while answers are small. */
     public Optional<Window> window() {
         return expectedBytes() > SMALL_BYTES ? Optional.of(window) : Optional.empty();
+    }
+
+    public Window pages() {
+        return pages;
     }
 
     private long expectedBytes() {

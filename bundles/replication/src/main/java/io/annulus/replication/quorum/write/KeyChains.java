@@ -34,14 +34,44 @@ final class KeyChains {
     }
 
     private static final class Chain {
+        private final RecordKey id;
+        private final Table table;
+        private final Token token;
         private final Deque<Composer> waiting = new ArrayDeque<>(1);
         private Optional<byte[]> latest = Optional.empty();
         private boolean known;
         private boolean draining;
+
+        /** Whether its writes wait for {@link CarriedBytes}. */
+        private boolean isHeld;
+
         private int open;
+
+        Chain(RecordKey id, Table table, Token token) {
+            this.id = id;
+            this.table = table;
+            this.token = token;
+        }
+
+        int latestBytes() {
+            return latest.isPresent() ? latest.get().length : 0;
+        }
+
+        /** Many chains may be held, so each reads its record again if the table has it. */
+        void forgetIfHeld() {
+            if (isHeld && open == 0) {
+                known = false;
+                latest = Optional.empty();
+            }
+        }
     }
 
     private final Map<RecordKey, Chain> chains = new HashMap<>();
+    private final CarriedBytes carried;
+
+    KeyChains(CarriedBytes carried) {
+        this.carried = carried;
+    }
 
     /** Composes a write once the latest record of its key is known; perhaps before this method returns. */
     void enter(Table table, Token token, byte[] key, Composer composer) {
@@ -49,18 +79,15 @@ final class KeyChains {
         Chain chain = chains.get(id);
         if (chain != null) {
             chain.waiting.add(composer);
-            if (chain.known) {
-                drain(chain);
+            if (chain.known && !chain.isHeld) {
+                drain(chain, false);
             }
             return;
         }
-        Chain created = new Chain();
+        Chain created = new Chain(id, table, token);
         created.waiting.add(composer);
         chains.put(id, created);
-        table.read(
-                token,
-                key,
-                Completion.of(record -> latestKnown(id, created, record), cause -> latestFailed(id, created, cause)));
+        read(created, 0);
     }
 
     /** An append that a composer began is still on its way to the log: its record stays the base of later ones. */
@@ -75,10 +102,10 @@ final class KeyChains {
 
     /** That append has ended. */
     void appendEnded(Table table, byte[] key) {
-        RecordKey id = new RecordKey(table.name(), key);
-        Chain chain = chains.get(id);
+        Chain chain = chains.get(new RecordKey(table.name(), key));
         chain.open--;
-        dropIfDone(id, chain);
+        chain.forgetIfHeld();
+        dropIfDone(chain);
     }
 
     /** A write waits no longer. */
@@ -104,38 +131,70 @@ final class KeyChains {
         return chains.size();
     }
 
-    private void latestKnown(RecordKey id, Chain chain, Optional<byte[]> record) {
-        chain.latest = record;
-        chain.known = true;
-        drain(chain);
-        dropIfDone(id, chain);
+    /** @param reservedBytes the room that a chain has waited for, or 0 */
+    private void read(Chain chain, int reservedBytes) {
+        carried.add(reservedBytes);
+        chain.table.read(
+                chain.token,
+                chain.id.key(),
+                Completion.of(
+                        record -> {
+                            chain.latest = record;
+                            chain.known = true;
+                            drain(chain, reservedBytes > 0);
+                            dropIfDone(chain);
+                            carried.remove(reservedBytes);
+                        },
+                        cause -> {
+                            chains.remove(chain.id, chain);
+                            chain.waiting.forEach(composer -> composer.latestFailed(cause));
+                            carried.remove(reservedBytes);
+                        }));
     }
 
-    private void latestFailed(RecordKey id, Chain chain, Throwable cause) {
-        chains.remove(id, chain);
-        for (Composer composer : chain.waiting) {
-            composer.latestFailed(cause);
-        }
-    }
-
-    /** A composer may have another write enter the chain: that one waits until it has returned what the latest is. */
-    private static void drain(Chain chain) {
+    /**
+     * A composer may have another write enter the chain: that one waits until it has returned what the latest is.
+     *
+     * @param hasTurn whether the first write has waited for room already
+     */
+    private void drain(Chain chain, boolean hasTurn) {
         if (chain.draining) {
             return;
         }
         chain.draining = true;
         try {
-            for (Composer next = chain.waiting.poll(); next != null; next = chain.waiting.poll()) {
-                chain.latest = next.compose(chain.latest);
+            for (boolean goes = hasTurn; !chain.waiting.isEmpty(); goes = false) {
+                if (!goes && !carried.hasRoomFor(chain.latestBytes())) {
+                    hold(chain);
+                    return;
+                }
+                chain.latest = chain.waiting.remove().compose(chain.latest);
             }
         } finally {
             chain.draining = false;
         }
     }
 
-    private void dropIfDone(RecordKey id, Chain chain) {
+    private void hold(Chain chain) {
+        int bytes = chain.latestBytes();
+        chain.isHeld = true;
+        chain.forgetIfHeld();
+        carried.await(() -> {
+            chain.isHeld = false;
+            if (chain.known) {
+                drain(chain, true);
+                dropIfDone(chain);
+            } else if (chain.waiting.isEmpty()) {
+                chains.remove(chain.id, chain);
+            } else {
+                read(chain, bytes);
+            }
+        });
+    }
+
+    private void dropIfDone(Chain chain) {
         if (chain.known && chain.open == 0 && chain.waiting.isEmpty()) {
-            chains.remove(id, chain);
+            chains.remove(chain.id, chain);
         }
     }
 }

@@ -51,6 +51,7 @@ final class PutCoordinator extends InFlightOperation implements KeyChains.Compos
             LocalReplica local,
             RecordComposer composer,
             KeyChains chains,
+            CarriedBytes carried,
             Reads reads,
             UpdateTurns turns,
             Writes writes) {}
@@ -233,7 +234,7 @@ final class PutCoordinator extends InFlightOperation implements KeyChains.Compos
     /** The write operation has reached its quorum. */
     @Override
     public void onResult(Receipt receipt) {
-        endUpdate();
+        ended();
         composer.reportRemoved(put, composed);
         put.completion()
                 .onResult(new PutOutcome(
@@ -248,7 +249,7 @@ final class PutCoordinator extends InFlightOperation implements KeyChains.Compos
     /** The write operation has failed. An unknown outcome gets a write id if the owners can resolve it. */
     @Override
     public void onFailure(Throwable cause) {
-        endUpdate();
+        ended();
         if (cause instanceof OutcomeUnknownException) {
             composer.reportRemoved(put, composed);
         }
@@ -264,10 +265,15 @@ final class PutCoordinator extends InFlightOperation implements KeyChains.Compos
         }
     }
 
-    private void endUpdate() {
+    private void ended() {
         if (command.intent().isUpdate()) {
             parts.turns().written(put);
         }
+        parts.carried().remove(carriedBytes());
+    }
+
+    private int carriedBytes() {
+        return composed.record().length - (command.value().isPresent() ? command.value().get().length : 0);
     }
 
     /** Plans the write. Returns false, after refusing it, if too few replicas are reachable. */
@@ -306,13 +312,13 @@ final class PutCoordinator extends InFlightOperation implements KeyChains.Compos
         return true;
     }
 
-    /** The deadline timer is set only if the latest record is not available at once. */
+    /** The timer is set only if the write must wait. It keeps a quarter of the time for replication. */
     private void enterChain() {
         state = state.to(State.QUEUED);
         node.inFlight().begin(this);
         chains.enter(keyspace.table(), command.token(), command.key(), this);
         if (state == State.QUEUED) {
-            node.inFlight().begin(this, Math.max(0, leftMillis()), () -> stopWaiting(tooLate()));
+            node.inFlight().begin(this, Math.max(0, leftMillis() * 3 / 4), () -> stopWaiting(tooLate()));
         }
     }
 
@@ -426,6 +432,7 @@ final class PutCoordinator extends InFlightOperation implements KeyChains.Compos
         if (command.intent().isUpdate()) {
             parts.turns().writing(put, composed.record());
         }
+        parts.carried().add(carriedBytes());
         state = state.to(State.REPLICATING);
         return write.start(composed.record(), left, append, this);
     }
@@ -467,7 +474,7 @@ final class PutCoordinator extends InFlightOperation implements KeyChains.Compos
     private AnnulusException tooLate() {
         return new OverloadedException(
                 "The timeout of " + command.timeoutMillis()
-                        + " ms expired before the write started. The write was not applied."
+                        + " ms left too little time to start the write. The write was not applied."
                         + " Retry with a longer timeout.",
                 nobodyAsked());
     }

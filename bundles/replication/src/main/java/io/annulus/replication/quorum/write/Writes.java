@@ -41,7 +41,8 @@ public final class Writes {
     private final Reads reads;
     private final CoordinateHandler handler;
     private final TimestampFloors floors;
-    private final KeyChains chains = new KeyChains();
+    private final CarriedBytes carried;
+    private final KeyChains chains;
     private final OutlineExchange exchange;
 
     public Writes(
@@ -58,8 +59,10 @@ public final class Writes {
         this.reads = reads;
         LingeringWrites lingering = new LingeringWrites(config.maxInFlight(), config.maxInFlightBytes());
         this.parts = new WriteOperation.Parts(node, local, hints, lingering, new WriteSender(node));
+        this.carried = new CarriedBytes(() -> admission.windowBytes() / 2);
+        this.chains = new KeyChains(carried);
         UpdateTurns turns = new UpdateTurns(node, composer.versioning());
-        PutCoordinator.Parts shared = new PutCoordinator.Parts(node, local, composer, chains, reads, turns, this);
+        PutCoordinator.Parts shared = new PutCoordinator.Parts(node, local, composer, chains, carried, reads, turns, this);
         this.exchange = new OutlineExchange(node, local, chains, reads);
         this.floors = new TimestampFloors(node, reads, composer.versioning(), new Predecessors(shared, exchange));
         this.handler = new CoordinateHandler(node, local, this, admission.newShare(), config.maxInFlight());
@@ -153,9 +156,9 @@ public final class Writes {
         parts.lingering().finishAll();
     }
 
-    /** The number of keys with a causal write that is being composed or appended. */
-    public int openChains() {
-        return chains.size();
+    /** Whether no write is being composed or appended, or counts as carrying siblings. */
+    public boolean isIdle() {
+        return chains.size() == 0 && carried.bytes() == 0;
     }
 
     /** All nodes give an update to the first owner that takes it, however slow that is. */

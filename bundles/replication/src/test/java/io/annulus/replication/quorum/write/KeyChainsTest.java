@@ -26,7 +26,7 @@ final class KeyChainsTest {
     private static final byte[] KEY = bytes("key");
     private static final Token TOKEN = Token.of(KEY);
 
-    private final KeyChains chains = new KeyChains();
+    private final KeyChains chains = new KeyChains(new CarriedBytes(() -> Long.MAX_VALUE));
     private final StalledTable table = new StalledTable();
     private final List<String> log = new ArrayList<>();
 
