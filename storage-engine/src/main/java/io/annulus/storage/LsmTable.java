@@ -334,6 +334,11 @@ final class LsmTable implements Table, MemoryReads {
         return syncing > 0 && heldBack.add(write);
     }
 
+    /** Store thread. */
+    Overwrites overwritesIn(Memtable frozen) {
+        return new Overwrites(this, frozen, quarantine.healed(number));
+    }
+
     /** What was written to it; any thread. */
     TableCounts counts() {
         return counts;

@@ -1,11 +1,11 @@
 package io.annulus.storage;
 
+import io.annulus.storage.FlushedRuns.Loading;
 import io.annulus.internal.transfer.TokenPrefix;
 import io.annulus.spi.repair.RecordHash;
 import io.annulus.spi.storage.Entry;
 import io.annulus.spi.version.RecordJoin;
 import io.annulus.spi.version.Versioning;
-import io.annulus.storage.memtable.Memtable;
 import io.annulus.storage.merge.EntryKey;
 import io.annulus.storage.merge.EntryKind;
 import io.annulus.storage.merge.MergeCursor;
@@ -14,7 +14,6 @@ import io.annulus.storage.merkle.Leaves;
 import io.annulus.storage.quarantine.Healed;
 import io.annulus.storage.quarantine.TokenRange;
 import io.annulus.storage.sstable.Answer;
-import io.annulus.storage.sstable.BlockRef;
 import io.annulus.storage.sstable.HashReader;
 import io.annulus.storage.sstable.RankedHash;
 import io.annulus.storage.sstable.SSTable;
@@ -36,6 +35,7 @@ final class RecordHashing {
     private static final RankedHash ABSENT = new RankedHash(RecordJoin.NO_RANK, 0);
 
     private final Versioning versioning;
+    private final FlushedRuns runs;
     private final TableView flushed;
     private final Healed healed;
     private final Optional<BiPredicate<byte[], byte[]>> isDead;
@@ -46,22 +46,13 @@ final class RecordHashing {
     RecordHashing(Versioning versioning, TableView view, Healed healed, Optional<BiPredicate<byte[], byte[]>> isDead) {
         this.isDead = isDead;
         this.versioning = versioning;
-        this.flushed = new TableView(new Memtable(), List.of(), view.sstables(), view.byToken());
+        this.runs = new FlushedRuns(view, healed, versioning);
+        this.flushed = runs.view();
         this.healed = healed;
     }
 
-    /** How a lookup gets a block that is not cached. */
-    enum Loading {
-        /** It is read and cached, because the next comparison needs it too. */
-        CACHED,
-        /** It is read. */
-        ONCE,
-        /** It is not read, and the lookup has no result. */
-        NEVER
-    }
-
     long bytesRead() {
-        return bytesRead;
+        return bytesRead + runs.bytesRead();
     }
 
     /** By how much an entry of a memtable changes the hash of its leaf; empty if that needs a block that must not be read. */
@@ -108,7 +99,7 @@ final class RecordHashing {
         if (stored.isPresent()) {
             return stored;
         }
-        Answer answer = find(table, place, loading);
+        Answer answer = runs.find(table, place, loading);
         if (answer.entry().isEmpty()) {
             return answer.isMissing() ? Optional.empty() : Optional.of(ABSENT);
         }
@@ -139,14 +130,11 @@ final class RecordHashing {
 
     private OptionalLong changeByJoin(StoredEntry entry, Loading loading) {
         EntryKey place = entry.place();
-        Versions versions =
-                Versions.of(flushed, healed, place, versioning, (run, table, at) -> find(table, at, loading));
+        Versions versions = runs.versionsOf(place, loading);
         if (!versions.isComplete() || loading == Loading.NEVER && !versions.isInMemory()) {
             return OptionalLong.empty();
         }
-        Optional<byte[]> before = versions.record();
-        bytesRead +=
-                versions.isInMemory() ? 0 : before.map(record -> record.length).orElse(0);
+        Optional<byte[]> before = runs.recordOf(versions);
         StoredEntry after = before.map(
                         record -> entry.over(new StoredEntry(place, EntryKind.RECORD, record), versioning))
                 .orElse(entry);
@@ -170,7 +158,7 @@ final class RecordHashing {
                 leaves.clear(leaf + 1, next);
                 leaf = next;
                 sum = 0;
-                if (bytesRead >= maxBytes || leaf > lastLeaf) {
+                if (bytesRead() >= maxBytes || leaf > lastLeaf) {
                     return;
                 }
             }
@@ -185,16 +173,5 @@ final class RecordHashing {
         return record.isEmpty() || isDead.isPresent() && isDead.get().test(place.key(), record.get())
                 ? 0
                 : RecordHash.of(versioning, new Entry(place.token(), place.key(), record.get()));
-    }
-
-    private Answer find(SSTable table, EntryKey place, Loading loading) {
-        Answer cached = table.cached(place);
-        if (!cached.isMissing() || loading == Loading.NEVER) {
-            return cached;
-        }
-        BlockRef block = table.blockOf(place)
-                .orElseGet(() -> table.loadPage(table.pageOf(place)).find(place));
-        bytesRead += block.bytes();
-        return Answer.of(loading == Loading.CACHED ? table.load(block).find(place) : table.findUncached(block, place));
     }
 }

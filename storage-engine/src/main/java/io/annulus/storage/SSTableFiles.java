@@ -179,12 +179,13 @@ final class SSTableFiles {
             SSTableWriter writer = new SSTableWriter(spec, file, blocks.codec());
             EntryCursor entries = unit.memtable().flushCursor();
             Summarizer summary = new Summarizer(table.join(), Summary.UNKNOWN);
+            Overwrites overwrites = table.overwritesIn(unit.memtable());
             while (entries.next()) {
                 StoredEntry entry = entries.entry();
                 if (entry.kind().hasRecord()) {
                     table.join().verify(entry.record());
                 }
-                StoredEntry placed = values.placed(entry).ranked(table.join());
+                StoredEntry placed = overwrites.marked(values.placed(entry)).ranked(table.join());
                 summary.add(placed);
                 writer.add(placed);
                 pacing.afterEntry();

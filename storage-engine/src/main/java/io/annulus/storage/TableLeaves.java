@@ -1,5 +1,6 @@
 package io.annulus.storage;
 
+import io.annulus.storage.FlushedRuns.Loading;
 import io.annulus.internal.transfer.TokenPrefix;
 import io.annulus.spi.runtime.Completion;
 import io.annulus.spi.storage.CorruptDataException;
@@ -149,13 +150,13 @@ final class TableLeaves implements MerkleLeaves {
     private OptionalLong changeAtFlush(
             RecordHashing hashing, Memtable memtable, EntryKey place, Optional<RankedHash> known, long maxBytes) {
         boolean isBehind = table.view().frozen().size() > 1 || hashing.bytesRead() > maxBytes;
-        RecordHashing.Loading loading = isBehind ? RecordHashing.Loading.NEVER : RecordHashing.Loading.ONCE;
+        Loading loading = isBehind ? Loading.NEVER : Loading.ONCE;
         try {
             OptionalLong change =
                     known.isPresent() ? hashing.changeByRank(place, known.get(), loading) : OptionalLong.empty();
             return change.isPresent()
                     ? change
-                    : hashing.change(memtable.get(place).orElseThrow(), loading);
+                    : hashing.change(memtable.lookUp(place).orElseThrow(), loading);
         } catch (CorruptDataException | CorruptRecordException | StorageFullException | ValueGoneException e) {
             return OptionalLong.empty();
         }
@@ -192,7 +193,7 @@ final class TableLeaves implements MerkleLeaves {
                 LsmTable.runs(view, List.of(), EntryKey.first(prefix.first()), prefix.last()), table.join());
         while (unflushed.next() && unflushed.place().token().compareTo(prefix.last()) <= 0) {
             sums[prefix.partOf(unflushed.place().token(), PART_BITS)] += hashing.change(
-                            unflushed.entry(), RecordHashing.Loading.CACHED)
+                            unflushed.entry(), Loading.CACHED)
                     .orElseThrow();
         }
         return new PartSums(Arrays.stream(sums).boxed().toList(), hashing.bytesRead());

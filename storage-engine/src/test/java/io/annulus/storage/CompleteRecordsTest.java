@@ -1,5 +1,7 @@
 package io.annulus.storage;
 
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.annulus.api.ring.Token;
@@ -15,6 +17,9 @@ import org.junit.jupiter.api.Test;
 class CompleteRecordsTest extends EngineFixture {
 
     private static final byte[] KEY = "key".getBytes(StandardCharsets.UTF_8);
+
+    /** So many numbers go into a value file. */
+    private static final int LARGE = 100;
 
     private Table table;
 
@@ -56,6 +61,49 @@ class CompleteRecordsTest extends EngineFixture {
         append(4);
 
         assertEquals(Set.of(1L, 2L, 3L, 4L), read());
+    }
+
+    @Test
+    void aLargeRecordThatHoldsAllOfTheRunsEndsLookupsAfterItsFlush() throws IOException {
+        keepOlderRunsApart();
+        append(LongStream.rangeClosed(1, LARGE).toArray());
+        settleAndFlush();
+        engine.close(world);
+        table = start().table("data", new SetRecords());
+
+        assertEquals(3, sstables().size());
+        assertEquals(LARGE, read().size());
+        assertEquals(1, asked());
+    }
+
+    @Test
+    void aLargeRecordThatLacksAPartIsJoinedAfterItsFlush() {
+        keepOlderRunsApart();
+        append(LongStream.rangeClosed(2, LARGE).toArray());
+        settleAndFlush();
+
+        assertEquals(LARGE, read().size());
+    }
+
+    @Test
+    void aLargeRecordDoesNotHideAMemtableThatIsFlushedJustBeforeIt() {
+        keepOlderRunsApart();
+        append(LARGE + 1);
+        engine.engine().flush();
+        world.settleLog();
+        append(LongStream.rangeClosed(1, LARGE).toArray());
+        settleAndFlush();
+
+        assertEquals(LARGE + 1, read().size());
+    }
+
+    /** Compaction leaves a large run alone beside a small new one. */
+    private void keepOlderRunsApart() {
+        IntStream.range(0, 1_000).forEach(number -> {
+            submit(table, number);
+            world.settleLog();
+        });
+        settleAndFlush();
     }
 
     private void append(long... numbers) {

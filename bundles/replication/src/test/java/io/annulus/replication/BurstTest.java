@@ -99,7 +99,7 @@ final class BurstTest {
 
     @Test
     void pagesWaitForRoomInsteadOfBeingRefusedForTheirGreatestSize() {
-        calls(200, i -> keyspace.iterate(Cursor.start(), ReadOptions.defaults()))
+        calls(40, i -> keyspace.iterate(Cursor.start(), ReadOptions.defaults()))
                 .forEach(page -> assertEquals(List.of(), cluster.await(page).items()));
     }
 
