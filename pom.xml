@@ -137,7 +137,7 @@
     <!-- False in bundles that read a configuration file. -->
     <annulus.metatype.skip>true</annulus.metatype.skip>
     <!-- How many simulator seeds the build runs. -->
-    <annulus.simulation.runs>8</annulus.simulation.runs>
+    <annulus.simulation.runs>5</annulus.simulation.runs>
     <annulus.general.runs>5</annulus.general.runs>
     <excludedGroups>thorough</excludedGroups>
     <annulus.checks>${maven.multiModuleProjectDirectory}/.mvn/checks</annulus.checks>

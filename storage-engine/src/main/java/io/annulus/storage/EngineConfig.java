@@ -33,7 +33,7 @@ public record EngineConfig(
     /** What goes to value files at once; smaller records share the sync of the log. See docs/design/sstables.md. */
     public static final int DIRECT_BYTES = 32 << 10;
 
-    /** For larger records, writing them twice takes longer than a second sync. */
+    /** A lone record below this size is written twice, which saves a sync. */
     public static final int LONE_BYTES = 256 << 10;
 
     /** A little more than a log segment, an identity and a manifest begin with. */

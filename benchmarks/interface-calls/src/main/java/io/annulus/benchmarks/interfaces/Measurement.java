@@ -1,5 +1,6 @@
 package io.annulus.benchmarks.interfaces;
 
+import io.annulus.benchmarks.harness.Results;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 
@@ -27,10 +28,6 @@ record Measurement(Row row, Load load, List<Round> rounds) {
 
     /** NaN for a failed row, which therefore sorts as the worst. */
     double median(ToDoubleFunction<Round> metric) {
-        if (hasFailed()) {
-            return Double.NaN;
-        }
-        double[] sorted = rounds.stream().mapToDouble(metric).sorted().toArray();
-        return (sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2;
+        return hasFailed() ? Double.NaN : Results.median(rounds.stream().mapToDouble(metric).toArray());
     }
 }

@@ -1,6 +1,6 @@
 package io.annulus.benchmarks.interfaces;
 
-import static io.annulus.benchmarks.interfaces.Checks.await;
+import static io.annulus.internal.task.Blocking.await;
 import static io.annulus.benchmarks.interfaces.Checks.require;
 
 import io.annulus.api.Expected;

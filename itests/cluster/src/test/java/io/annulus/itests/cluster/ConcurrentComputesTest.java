@@ -35,6 +35,7 @@ class ConcurrentComputesTest {
     }
 
     @Test
+    @Tag("thorough")
     void theCountIsExactAndNoCallFails() throws IOException, InterruptedException {
         beginComputes();
 

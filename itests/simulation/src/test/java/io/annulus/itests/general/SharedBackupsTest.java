@@ -119,6 +119,7 @@ class SharedBackupsTest {
 
     @ParameterizedTest
     @CsvSource({"1, causal", "3, causal", "3, last-write-wins", "3, linearizable"})
+    @Tag("thorough")
     void onlyChangedSlicesAreCopiedAndTheBackupOutlivesTheOneBefore(int nodes, String mode) throws IOException {
         SimulatedRing ring = filled(nodes, node -> hourly(directory, SLICES));
         ring.await(ring.annulus(1).createKeyspace("data", Map.of("mode", mode)));

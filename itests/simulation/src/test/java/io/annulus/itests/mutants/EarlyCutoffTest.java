@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The general simulation finds tables that drop keys before their cutoff. */
-@Tag("slow")
+@Tag("thorough")
 class EarlyCutoffTest {
     private static final int MOST_SEEDS = 20;
 

@@ -1,5 +1,8 @@
 package io.annulus.replication.consensus.cas;
 
+import io.annulus.spi.text.EscapedLog;
+import org.slf4j.LoggerFactory;
+import org.slf4j.Logger;
 import io.annulus.api.AnnulusException;
 import io.annulus.api.OverloadedException;
 import io.annulus.api.Receipt;
@@ -35,6 +38,8 @@ import java.util.OptionalLong;
 
 /** Runs the operations of linearizable keyspaces. Any node proposes, and each owner is an acceptor. Owned by the event loop. */
 public final class Consensus {
+
+    private static final Logger LOG = EscapedLog.of(Logger.class, LoggerFactory.getLogger(Consensus.class));
 
     private final NodeContext node;
     private final Proposer.Shared shared;
@@ -143,7 +148,7 @@ public final class Consensus {
                 .findOnWire(key.keyspace())
                 .filter(any -> !node.isClosed())
                 .ifPresent(keyspace -> addSettling(
-                        keyspace, key.key(), last, Votes.PHASE_MILLIS, Completion.of(closed -> {}, failure -> {})));
+                        keyspace, key.key(), last, Votes.PHASE_MILLIS, Completion.of(closed -> {}, failure -> LOG.debug("A chain of ballots stays open: {}", failure.getMessage()))));
     }
 
     private void addSettling(

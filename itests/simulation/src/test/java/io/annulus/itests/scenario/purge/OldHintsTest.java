@@ -34,6 +34,7 @@ class OldHintsTest {
     private byte[] undelivered;
 
     @Test
+    @Tag("thorough")
     void aDeadMemberHoldsBackOnlyItsOwnArcs() {
         Figure figure = new PurgeBesideDeadMember(200).measure(SEED, 1).get(0);
         assertTrue(figure.reached(), figure.toString());

@@ -45,6 +45,7 @@ class RetirementTest {
     }
 
     @Test
+    @Tag("thorough")
     void recordsShrinkAndStaySmallAfterACrashOfAllNodes() {
         Context before = store.await(store.keyspace(1).get(VALUE)).context();
         store.world.runFor(row.timeToRetire());

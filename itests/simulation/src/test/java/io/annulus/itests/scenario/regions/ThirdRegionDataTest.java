@@ -68,6 +68,7 @@ class ThirdRegionDataTest {
     }
 
     @Test
+    @Tag("thorough")
     void aRefilledSenderWhoseClocksAreBehindCannotVouch() {
         List.of(east, west).forEach(region -> region.node(1).skewWall(Duration.ofMinutes(-10)));
         rings.seconds(600);
@@ -110,6 +111,7 @@ class ThirdRegionDataTest {
 
     @ParameterizedTest
     @CsvSource({"true,false", "false,false", "true,true", "false,true"})
+    @Tag("thorough")
     void norCanASenderThatWasRestored(boolean isDeclared, boolean acceptsOldData) {
         east.purge("gone");
         west.add(west.linkTo(north).with(Direction.SEND));

@@ -132,6 +132,7 @@ class JournalRepairTest {
     }
 
     @Test
+    @Tag("thorough")
     void anOwnerThatOutstayedItsHintsCatchesUpBeforeItServesReads() {
         LongAbsence.Outcome outcome = new LongAbsence(1_000, 1L << 30).run(SEED);
 
