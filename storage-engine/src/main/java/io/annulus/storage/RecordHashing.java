@@ -1,11 +1,11 @@
 package io.annulus.storage;
 
-import io.annulus.storage.FlushedRuns.Loading;
 import io.annulus.internal.transfer.TokenPrefix;
 import io.annulus.spi.repair.RecordHash;
 import io.annulus.spi.storage.Entry;
 import io.annulus.spi.version.RecordJoin;
 import io.annulus.spi.version.Versioning;
+import io.annulus.storage.FlushedRuns.Loading;
 import io.annulus.storage.merge.EntryKey;
 import io.annulus.storage.merge.EntryKind;
 import io.annulus.storage.merge.MergeCursor;

@@ -1,6 +1,5 @@
 package io.annulus.storage;
 
-import io.annulus.storage.FlushedRuns.Loading;
 import io.annulus.internal.transfer.TokenPrefix;
 import io.annulus.spi.runtime.Completion;
 import io.annulus.spi.storage.CorruptDataException;
@@ -9,6 +8,7 @@ import io.annulus.spi.storage.MerkleLeaves;
 import io.annulus.spi.storage.StorageFullException;
 import io.annulus.spi.storage.SystemStore;
 import io.annulus.spi.version.CorruptRecordException;
+import io.annulus.storage.FlushedRuns.Loading;
 import io.annulus.storage.file.CheckedFile;
 import io.annulus.storage.memtable.Memtable;
 import io.annulus.storage.merge.EntryKey;
@@ -192,9 +192,8 @@ final class TableLeaves implements MerkleLeaves {
         MergeCursor unflushed = new MergeCursor(
                 LsmTable.runs(view, List.of(), EntryKey.first(prefix.first()), prefix.last()), table.join());
         while (unflushed.next() && unflushed.place().token().compareTo(prefix.last()) <= 0) {
-            sums[prefix.partOf(unflushed.place().token(), PART_BITS)] += hashing.change(
-                            unflushed.entry(), Loading.CACHED)
-                    .orElseThrow();
+            sums[prefix.partOf(unflushed.place().token(), PART_BITS)] +=
+                    hashing.change(unflushed.entry(), Loading.CACHED).orElseThrow();
         }
         return new PartSums(Arrays.stream(sums).boxed().toList(), hashing.bytesRead());
     }

@@ -1,7 +1,5 @@
 package io.annulus.storage;
 
-import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.annulus.api.ring.Token;
@@ -10,6 +8,8 @@ import io.annulus.storage.testkit.SetRecords;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 

@@ -185,7 +185,9 @@ public final class FencedLock implements Lock {
                 lease.ifPresent(Lease::release);
             } catch (TimeoutException e) {
                 if (leftNanos >= Math.min(SILENCE_NANOS, timeoutNanos)) {
-                    throw asked instanceof QueuedCall call && call.isHeldUp() ? busy() : silence(Math.min(leftNanos, timeoutNanos));
+                    throw asked instanceof QueuedCall call && call.isHeldUp()
+                            ? busy()
+                            : silence(Math.min(leftNanos, timeoutNanos));
                 }
                 break;
             }

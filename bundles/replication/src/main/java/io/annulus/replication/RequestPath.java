@@ -1,6 +1,5 @@
 package io.annulus.replication;
 
-import io.annulus.replication.keyspace.feed.SubscriptionLimits;
 import io.annulus.api.cluster.MemberView;
 import io.annulus.api.ring.RingState;
 import io.annulus.api.ring.Token;
@@ -30,6 +29,7 @@ import io.annulus.replication.keyspace.bulk.Pages;
 import io.annulus.replication.keyspace.feed.FeedHandler;
 import io.annulus.replication.keyspace.feed.Notifications;
 import io.annulus.replication.keyspace.feed.OutlineHandler;
+import io.annulus.replication.keyspace.feed.SubscriptionLimits;
 import io.annulus.replication.keyspace.keys.AwayKeys;
 import io.annulus.replication.keyspace.keys.ByKind;
 import io.annulus.replication.keyspace.keys.CheckedKeys;

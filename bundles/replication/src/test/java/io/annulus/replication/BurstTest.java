@@ -1,20 +1,20 @@
 package io.annulus.replication;
 
-import io.annulus.api.WriteOptions;
-import io.annulus.api.Context;
-import io.annulus.api.bulk.Cursor;
 import static io.annulus.replication.Cluster.bytes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.api.Client;
 import io.annulus.api.ClientLimits;
+import io.annulus.api.Context;
 import io.annulus.api.Keyspace;
 import io.annulus.api.KeyspaceMode;
 import io.annulus.api.OverloadedException;
 import io.annulus.api.ReadOptions;
 import io.annulus.api.ReadResult;
+import io.annulus.api.WriteOptions;
 import io.annulus.api.WriteResult;
+import io.annulus.api.bulk.Cursor;
 import io.annulus.internal.task.QueuedCall;
 import io.annulus.replication.node.load.LoadConfig;
 import java.time.Duration;

@@ -28,6 +28,8 @@ record Measurement(Row row, Load load, List<Round> rounds) {
 
     /** NaN for a failed row, which therefore sorts as the worst. */
     double median(ToDoubleFunction<Round> metric) {
-        return hasFailed() ? Double.NaN : Results.median(rounds.stream().mapToDouble(metric).toArray());
+        return hasFailed()
+                ? Double.NaN
+                : Results.median(rounds.stream().mapToDouble(metric).toArray());
     }
 }

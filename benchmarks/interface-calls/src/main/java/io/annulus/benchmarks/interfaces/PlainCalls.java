@@ -1,7 +1,7 @@
 package io.annulus.benchmarks.interfaces;
 
-import static io.annulus.internal.task.Blocking.await;
 import static io.annulus.benchmarks.interfaces.Checks.require;
+import static io.annulus.internal.task.Blocking.await;
 
 import io.annulus.api.Expected;
 import io.annulus.api.Keyspace;

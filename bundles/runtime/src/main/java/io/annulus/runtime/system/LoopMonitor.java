@@ -1,11 +1,11 @@
 package io.annulus.runtime.system;
 
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.Set;
 import io.annulus.spi.health.LoopFault;
 import io.annulus.spi.runtime.Cancellable;
 import io.annulus.spi.text.EscapedLog;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.slf4j.Logger;

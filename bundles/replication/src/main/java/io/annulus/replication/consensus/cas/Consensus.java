@@ -1,8 +1,5 @@
 package io.annulus.replication.consensus.cas;
 
-import io.annulus.spi.text.EscapedLog;
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
 import io.annulus.api.AnnulusException;
 import io.annulus.api.OverloadedException;
 import io.annulus.api.Receipt;
@@ -31,10 +28,13 @@ import io.annulus.spi.message.BriefBallotRequest;
 import io.annulus.spi.message.Reserve;
 import io.annulus.spi.message.Verb;
 import io.annulus.spi.runtime.Completion;
+import io.annulus.spi.text.EscapedLog;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Runs the operations of linearizable keyspaces. Any node proposes, and each owner is an acceptor. Owned by the event loop. */
 public final class Consensus {
@@ -148,7 +148,13 @@ public final class Consensus {
                 .findOnWire(key.keyspace())
                 .filter(any -> !node.isClosed())
                 .ifPresent(keyspace -> addSettling(
-                        keyspace, key.key(), last, Votes.PHASE_MILLIS, Completion.of(closed -> {}, failure -> LOG.debug("A chain of ballots stays open: {}", failure.getMessage()))));
+                        keyspace,
+                        key.key(),
+                        last,
+                        Votes.PHASE_MILLIS,
+                        Completion.of(
+                                closed -> {},
+                                failure -> LOG.debug("A chain of ballots stays open: {}", failure.getMessage()))));
     }
 
     private void addSettling(

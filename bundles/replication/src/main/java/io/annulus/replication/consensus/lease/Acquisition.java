@@ -54,7 +54,13 @@ final class Acquisition extends InFlightOperation {
      * @param mostPauseNanos between two reads
      * @param delay began before the call waited for the event loop
      */
-    Acquisition(LeaseKey key, Claim claim, long deadlineNanos, long mostPauseNanos, LocalDelay delay, StoreStage<Optional<Lease>> stage) {
+    Acquisition(
+            LeaseKey key,
+            Claim claim,
+            long deadlineNanos,
+            long mostPauseNanos,
+            LocalDelay delay,
+            StoreStage<Optional<Lease>> stage) {
         this.delay = delay;
         this.key = key;
         this.node = key.node();
@@ -84,8 +90,7 @@ final class Acquisition extends InFlightOperation {
     private void awaitTurn() {
         long timeoutNanos = TimeUnit.MILLISECONDS.toNanos(key.registers().timeoutMillis());
         long now = node.now();
-        turn = Optional.of(
-                new WindowTurn(node, key.access().acquisitions(), 0, timeoutNanos, this::attempt));
+        turn = Optional.of(new WindowTurn(node, key.access().acquisitions(), 0, timeoutNanos, this::attempt));
         turn.get().take(now + Math.max(timeoutNanos / 2, deadlineNanos - now));
     }
 

@@ -49,8 +49,8 @@ public record KeyspaceLeases(
         StoreStage<Optional<Lease>> stage = key.newStage();
         LocalDelay delay = new LocalDelay(node);
         stage.heldUpIf(delay::dominates);
-        Runnable start = () -> new Acquisition(key, newClaim(holder, duration), deadlineNanos, PAUSE.toNanos(), delay, stage)
-                .start();
+        Runnable start = () ->
+                new Acquisition(key, newClaim(holder, duration), deadlineNanos, PAUSE.toNanos(), delay, stage).start();
         if (!node.loop().tryExecute(start)) {
             stage.completeExceptionally(Failures.notQueued(node.loop(), 0));
         }
@@ -69,7 +69,7 @@ public record KeyspaceLeases(
                                 newClaim(holder, duration),
                                 node.now() + MOST_WAIT.toNanos(),
                                 SINGLETON_PAUSE.toNanos(),
-new LocalDelay(node),
+                                new LocalDelay(node),
                                 stage)
                         .start());
         node.loop().execute(() -> {

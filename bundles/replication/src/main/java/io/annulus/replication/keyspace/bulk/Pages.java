@@ -1,6 +1,5 @@
 package io.annulus.replication.keyspace.bulk;
 
-import io.annulus.api.Operation;
 import io.annulus.api.ReadOptions;
 import io.annulus.api.ReadResult;
 import io.annulus.api.bulk.Chunk;
@@ -11,7 +10,6 @@ import io.annulus.replication.keyspace.operation.Caller;
 import io.annulus.replication.keyspace.operation.Merging;
 import io.annulus.replication.keyspace.scan.DecidedScan;
 import io.annulus.replication.keyspace.scan.PageScan;
-import io.annulus.replication.keyspace.scan.ScanHandler;
 import io.annulus.replication.node.client.StoreStage;
 import io.annulus.replication.node.context.KeyspaceState;
 import io.annulus.replication.node.context.NodeContext;

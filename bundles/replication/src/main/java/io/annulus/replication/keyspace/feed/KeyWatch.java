@@ -1,6 +1,5 @@
 package io.annulus.replication.keyspace.feed;
 
-import io.annulus.replication.node.context.WindowTurn;
 import io.annulus.api.ReadResult;
 import io.annulus.api.Receipt;
 import io.annulus.api.cluster.NodeId;
@@ -8,6 +7,7 @@ import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.Token;
 import io.annulus.replication.node.context.KeyspaceState;
 import io.annulus.replication.node.context.Placement;
+import io.annulus.replication.node.context.WindowTurn;
 import io.annulus.replication.quorum.read.ReadResults;
 import io.annulus.spi.message.OutlineRequest;
 import io.annulus.spi.message.ReadReply;

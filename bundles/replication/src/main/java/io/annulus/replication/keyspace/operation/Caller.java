@@ -165,7 +165,12 @@ public record Caller(
     public <T> StoreStage<T> submit(
             Operation kind, Optional<WriteId> id, long bytes, int timeoutMillis, StoreStage<T> stage, Body<T> body) {
         operations.submit(
-                new Asked(settings().name(), kind, id, Asked.Scope.KEY), access, bytes, orDefault(timeoutMillis), stage, body);
+                new Asked(settings().name(), kind, id, Asked.Scope.KEY),
+                access,
+                bytes,
+                orDefault(timeoutMillis),
+                stage,
+                body);
         return stage;
     }
 

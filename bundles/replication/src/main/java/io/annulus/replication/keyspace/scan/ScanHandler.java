@@ -1,6 +1,5 @@
 package io.annulus.replication.keyspace.scan;
 
-import io.annulus.replication.node.load.LargeReads;
 import io.annulus.api.admin.KeyspaceRange;
 import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.Token;
@@ -9,6 +8,7 @@ import io.annulus.replication.consensus.expiry.ExpiredValues;
 import io.annulus.replication.node.context.KeyspaceState;
 import io.annulus.replication.node.context.NodeContext;
 import io.annulus.replication.node.context.Routes;
+import io.annulus.replication.node.load.LargeReads;
 import io.annulus.replication.replica.LocalReplica;
 import io.annulus.spi.loop.Budget;
 import io.annulus.spi.message.BackupMessage.HashReply;

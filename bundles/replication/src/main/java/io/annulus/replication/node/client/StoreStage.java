@@ -1,6 +1,5 @@
 package io.annulus.replication.node.client;
 
-import java.util.function.BooleanSupplier;
 import io.annulus.internal.task.QueuedCall;
 import io.annulus.internal.task.Waits;
 import io.annulus.spi.health.Callbacks;
@@ -14,6 +13,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /**

@@ -273,7 +273,8 @@ final class PutCoordinator extends InFlightOperation implements KeyChains.Compos
     }
 
     private int carriedBytes() {
-        return composed.record().length - (command.value().isPresent() ? command.value().get().length : 0);
+        return composed.record().length
+                - (command.value().isPresent() ? command.value().get().length : 0);
     }
 
     /** Plans the write. Returns false, after refusing it, if too few replicas are reachable. */

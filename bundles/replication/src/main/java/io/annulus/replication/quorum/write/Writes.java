@@ -62,7 +62,8 @@ public final class Writes {
         this.carried = new CarriedBytes(() -> admission.windowBytes() / 2);
         this.chains = new KeyChains(carried);
         UpdateTurns turns = new UpdateTurns(node, composer.versioning());
-        PutCoordinator.Parts shared = new PutCoordinator.Parts(node, local, composer, chains, carried, reads, turns, this);
+        PutCoordinator.Parts shared =
+                new PutCoordinator.Parts(node, local, composer, chains, carried, reads, turns, this);
         this.exchange = new OutlineExchange(node, local, chains, reads);
         this.floors = new TimestampFloors(node, reads, composer.versioning(), new Predecessors(shared, exchange));
         this.handler = new CoordinateHandler(node, local, this, admission.newShare(), config.maxInFlight());
