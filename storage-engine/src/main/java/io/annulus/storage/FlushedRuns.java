@@ -49,9 +49,8 @@ final class FlushedRuns {
 
     /** As {@link Versions#record}. */
     Optional<byte[]> recordOf(Versions versions) {
-        Optional<byte[]> record = versions.record();
-        bytesRead += versions.isInMemory() || record.isEmpty() ? 0 : record.get().length;
-        return record;
+        bytesRead += versions.bytesInFiles();
+        return versions.record();
     }
 
     Answer find(SSTable table, EntryKey place, Loading loading) {

@@ -156,6 +156,16 @@ final class Versions {
         return isInMemory;
     }
 
+    /** The most bytes that {@link #record} reads from value files. */
+    long bytesInFiles() {
+        return newest.map(Versions::bytesInFile).orElse(0L)
+                + older.stream().mapToLong(under -> bytesInFile(under.entry)).sum();
+    }
+
+    private static long bytesInFile(StoredEntry entry) {
+        return entry.isInMemory() ? 0 : entry.pointer().orElseThrow().length();
+    }
+
     /** Bytes to be joined, when all is in memory. */
     long bytesToJoin() {
         long bytes = 0;

@@ -1,6 +1,7 @@
 package io.annulus.replication;
 
 import io.annulus.api.cluster.MemberView;
+import io.annulus.api.feed.Subscription;
 import io.annulus.api.ring.RingState;
 import io.annulus.api.ring.Token;
 import io.annulus.api.version.Dot;
@@ -29,7 +30,6 @@ import io.annulus.replication.keyspace.bulk.Pages;
 import io.annulus.replication.keyspace.feed.FeedHandler;
 import io.annulus.replication.keyspace.feed.Notifications;
 import io.annulus.replication.keyspace.feed.OutlineHandler;
-import io.annulus.replication.keyspace.feed.SubscriptionLimits;
 import io.annulus.replication.keyspace.keys.AwayKeys;
 import io.annulus.replication.keyspace.keys.ByKind;
 import io.annulus.replication.keyspace.keys.CheckedKeys;
@@ -100,6 +100,7 @@ import io.annulus.spi.storage.TableSpec;
 import io.annulus.spi.version.RecordFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 
@@ -137,7 +138,7 @@ final class RequestPath {
     private final WriterStore writers;
     private final Pages pages;
     private final ByKind<KeyProtocol> protocols;
-    private final SubscriptionLimits subscriptions;
+    private final Semaphore subscriptions = new Semaphore(Subscription.MOST);
     private final LeaseSweep leaseSweep;
     final NodeLeases leases;
     final Consensus consensus;
@@ -204,7 +205,6 @@ final class RequestPath {
                 node, versioning, new BallotFloors(storage.system()), new ExpiredValues(node, local, versioning));
         leases = new NodeLeases(node, storage);
         consensus = new Consensus(node, reads, local, cutoffs, retention, leases, admission);
-        subscriptions = new SubscriptionLimits(node.now());
         operations = new Operations(node, admission, discards::count, writeIds);
         pages = new Pages(node, reads, consensus, versioning);
         leaseSweep = new LeaseSweep(pages, leases);

@@ -12,6 +12,7 @@ import io.annulus.api.KeyspaceMode;
 import io.annulus.api.OverloadedException;
 import io.annulus.api.ReadOptions;
 import io.annulus.api.ReadResult;
+import io.annulus.api.StoreClosedException;
 import io.annulus.api.WriteOptions;
 import io.annulus.api.WriteResult;
 import io.annulus.api.bulk.Cursor;
@@ -126,6 +127,26 @@ final class BurstTest {
         second.forEach(put -> assertEquals(3, causal.await(put).siblings()));
         causal.settle();
         assertTrue(writer.isQuiet());
+    }
+
+    @Test
+    void aWriteThatWaitsForRoomIsNotAppliedWhenItsNodeStops() {
+        Cluster causal = Cluster.of(3, KeyspaceMode.CAUSAL);
+        Host writer = causal.host(0);
+        causal.await(writer.keyspace().put(KEY, new byte[1_000_000]));
+        causal.settle();
+        causal.host(1).node.pause(Duration.ofSeconds(5));
+        causal.host(2).node.pause(Duration.ofSeconds(5));
+        WriteOptions beside = WriteOptions.defaults().withContext(Context.NONE);
+        List<CompletionStage<WriteResult>> puts =
+                calls(12, i -> writer.keyspace().put(KEY, bytes("a"), beside));
+        causal.runMillis(200);
+        int started = causal.heldValues(writer, KEY).size() - 1;
+
+        writer.node.run(writer.path().node::close);
+
+        assertTrue(started < puts.size());
+        puts.subList(started, puts.size()).forEach(put -> causal.failure(StoreClosedException.class, put));
     }
 
     @Test

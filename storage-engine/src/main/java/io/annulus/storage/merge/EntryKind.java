@@ -4,7 +4,7 @@ package io.annulus.storage.merge;
 public enum EntryKind {
     /** A record that joins with what is older. */
     RECORD(0),
-    /** A record that hides what is older: it was appended after a removal. */
+    /** A record that hides what is older: it was appended after a removal, replaces the key's record, or is known to contain all that is older. */
     REPLACEMENT(1),
     /** No record, and what is older is hidden: the key was removed. */
     REMOVAL(2);

@@ -7,7 +7,6 @@ import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.Token;
 import io.annulus.replication.node.context.KeyspaceState;
 import io.annulus.replication.node.context.Placement;
-import io.annulus.replication.node.context.WindowTurn;
 import io.annulus.replication.quorum.read.ReadResults;
 import io.annulus.spi.message.OutlineRequest;
 import io.annulus.spi.message.ReadReply;
@@ -32,9 +31,7 @@ public final class KeyWatch extends Listening {
     /** An owner that restarts forgets the request, and is asked again after this time. */
     private static final int REPLY_MILLIS = OutlineHandler.WAIT_MILLIS + 1_000;
 
-    private static final int TURN_MILLIS = 500;
-    private static final long MOST_QUEUED_NANOS = TimeUnit.MINUTES.toNanos(5);
-
+    private final WatchTurns turns;
     private final Versioning versioning;
     private final byte[] key;
     private final Supplier<CompletionStage<ReadResult>> read;
@@ -45,20 +42,21 @@ public final class KeyWatch extends Listening {
     private OptionalLong delivered = OptionalLong.empty();
     private boolean isStale = true;
     private boolean isReading;
-    private Optional<WindowTurn> turn = Optional.empty();
     private Cancellable timer = () -> {};
 
     /**
      * @param read never goes back, and merges no siblings
      * @param merge runs on a callback thread
      */
-    public KeyWatch(
+    KeyWatch(
             Subscriber subscriber,
+            WatchTurns turns,
             Versioning versioning,
             byte[] key,
             Supplier<CompletionStage<ReadResult>> read,
             UnaryOperator<ReadResult> merge) {
         super(subscriber);
+        this.turns = turns;
         this.versioning = versioning;
         this.key = key;
         this.read = read;
@@ -78,7 +76,8 @@ public final class KeyWatch extends Listening {
         }
         timer.cancel();
         if (isStale) {
-            awaitTurn();
+            isReading = true;
+            turns.run(isFailing(), this::readKey);
             return;
         }
         Optional<Placement> placement = node.ring().placeAgain(keyspace, Token.of(key));
@@ -98,28 +97,13 @@ public final class KeyWatch extends Listening {
         }
     }
 
-    private void awaitTurn() {
-        isReading = true;
-        turn = Optional.of(new WindowTurn(node, subscriber.limits().watchReads(), 0, MOST_QUEUED_NANOS, this::readKey));
-        turn.get().take(node.now() + MOST_QUEUED_NANOS);
-    }
-
-    /** The turn ends before the listener is called, and a read that lacks its owners gives it up early. */
-    private CompletionStage<ReadResult> readIn(WindowTurn own) {
-        Cancellable slow = node.after(TURN_MILLIS, () -> own.end(false));
-        CompletionStage<ReadResult> reading = read.get();
-        reading.whenComplete((result, failure) -> node.loop().execute(() -> {
-            slow.cancel();
-            own.end(failure == null);
-        }));
-        return reading;
-    }
-
-    private void readKey() {
+    /** Returns the read, which ends before the listener is called. */
+    private CompletionStage<ReadResult> readKey() {
         isStale = false;
         OptionalLong known = delivered;
+        CompletionStage<ReadResult> reading = read.get();
         deliver(
-                readIn(turn.orElseThrow()),
+                reading,
                 result -> {
                     if (!known.equals(OptionalLong.of(result.tag()))) {
                         tell(listener -> listener.onChange(key.clone(), merge.apply(result)));
@@ -135,6 +119,7 @@ public final class KeyWatch extends Listening {
                         stepLater();
                     }
                 });
+        return reading;
     }
 
     private void ask(KeyspaceState keyspace, RingMember owner, long epoch) {

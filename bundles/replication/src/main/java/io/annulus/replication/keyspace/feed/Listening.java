@@ -57,7 +57,7 @@ abstract class Listening extends InFlightOperation implements Subscription {
      * @throws AnnulusException if the node has too many subscriptions or does not take tasks
      */
     public final Subscription start() {
-        if (!subscriber.limits().places().tryAcquire()) {
+        if (!subscriber.places().tryAcquire()) {
             throw new LimitExceededException(
                     "This node already has " + MOST
                             + " watches and feeds. Close some, or follow one change feed instead of watching many keys.",
@@ -67,7 +67,7 @@ abstract class Listening extends InFlightOperation implements Subscription {
             node.inFlight().begin(this);
             step();
         })) {
-            subscriber.limits().places().release();
+            subscriber.places().release();
             throw Failures.notQueued(node.loop(), 0);
         }
         return this;
@@ -135,6 +135,11 @@ abstract class Listening extends InFlightOperation implements Subscription {
                 }));
     }
 
+    /** Whether its last read failed. */
+    final boolean isFailing() {
+        return isFailing;
+    }
+
     /** A short outage is no problem yet. The stalls of one keyspace have the same text, so they are shown once. */
     private void report(Optional<Throwable> failure) {
         problem.cancel();
@@ -184,7 +189,7 @@ abstract class Listening extends InFlightOperation implements Subscription {
     private boolean end() {
         boolean isFirst = !isOver.getAndSet(true);
         if (isFirst) {
-            subscriber.limits().places().release();
+            subscriber.places().release();
             problem.cancel();
         }
         return isFirst;

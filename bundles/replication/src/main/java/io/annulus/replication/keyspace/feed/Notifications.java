@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -33,13 +34,16 @@ public final class Notifications implements Subscriptions {
     private final CheckedKeys keys;
     private final Caller caller;
     private final RecordFormat versioning;
-    private final SubscriptionLimits limits;
+    private final Semaphore subscriptions;
+    private final WatchTurns turns;
 
-    public Notifications(CheckedKeys keys, RecordFormat versioning, SubscriptionLimits limits) {
+    /** @param subscriptions one permit for each further watch or feed of the node */
+    public Notifications(CheckedKeys keys, RecordFormat versioning, Semaphore subscriptions) {
         this.keys = keys;
         this.caller = keys.caller();
         this.versioning = versioning;
-        this.limits = limits;
+        this.subscriptions = subscriptions;
+        this.turns = new WatchTurns(caller.node());
     }
 
     /** Without syncs there are no atomic reads, so a session keeps the watch from going back, until a crash undoes what it saw. */
@@ -58,6 +62,7 @@ public final class Notifications implements Subscriptions {
                         });
         return new KeyWatch(
                         subscriber(listener),
+                        turns,
                         versioning,
                         key,
                         read,
@@ -142,6 +147,6 @@ public final class Notifications implements Subscriptions {
     }
 
     private Subscriber subscriber(KeyListener listener) {
-        return new Subscriber(caller, limits, Objects.requireNonNull(listener, "listener"));
+        return new Subscriber(caller, subscriptions, Objects.requireNonNull(listener, "listener"));
     }
 }

@@ -178,6 +178,11 @@ final class PutCoordinator extends InFlightOperation implements KeyChains.Compos
 
     @Override
     public Optional<byte[]> compose(Optional<byte[]> latest) {
+        if (node.isClosed()) {
+            // The end of an abandoned write can resume a chain that waited for room.
+            abandon();
+            return latest;
+        }
         dequeued();
         if (!isStillMine() || !acceptsWriteId() || latest.isPresent() && !mayBuildOn(latest.get())) {
             return latest;
