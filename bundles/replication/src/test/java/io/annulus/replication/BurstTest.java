@@ -9,6 +9,7 @@ import io.annulus.api.ClientLimits;
 import io.annulus.api.Context;
 import io.annulus.api.Keyspace;
 import io.annulus.api.KeyspaceMode;
+import io.annulus.api.OutcomeUnknownException;
 import io.annulus.api.OverloadedException;
 import io.annulus.api.ReadOptions;
 import io.annulus.api.ReadResult;
@@ -18,6 +19,7 @@ import io.annulus.api.WriteResult;
 import io.annulus.api.bulk.Cursor;
 import io.annulus.internal.task.QueuedCall;
 import io.annulus.replication.node.load.LoadConfig;
+import io.annulus.simulator.DiskSettings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -36,6 +38,7 @@ final class BurstTest {
 
     private static final byte[] KEY = bytes("key");
     private static final int RUNNING = 100;
+    private static final DiskSettings SLOW_SYNC = new DiskSettings(500_000_000, 500_000_000, 0, 1_000);
 
     private final Cluster cluster = new Cluster(
             1,
@@ -135,18 +138,16 @@ final class BurstTest {
         Host writer = causal.host(0);
         causal.await(writer.keyspace().put(KEY, new byte[1_000_000]));
         causal.settle();
-        causal.host(1).node.pause(Duration.ofSeconds(5));
-        causal.host(2).node.pause(Duration.ofSeconds(5));
+        IntStream.range(0, 3).forEach(i -> causal.host(i).node.disk().set(SLOW_SYNC));
         WriteOptions beside = WriteOptions.defaults().withContext(Context.NONE);
         List<CompletionStage<WriteResult>> puts =
                 calls(12, i -> writer.keyspace().put(KEY, bytes("a"), beside));
         causal.runMillis(200);
-        int started = causal.heldValues(writer, KEY).size() - 1;
 
         writer.node.run(writer.path().node::close);
 
-        assertTrue(started < puts.size());
-        puts.subList(started, puts.size()).forEach(put -> causal.failure(StoreClosedException.class, put));
+        causal.failure(OutcomeUnknownException.class, puts.get(0));
+        puts.subList(8, puts.size()).forEach(put -> causal.failure(StoreClosedException.class, put));
     }
 
     @Test
