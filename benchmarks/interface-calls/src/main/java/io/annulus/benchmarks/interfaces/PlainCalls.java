@@ -10,6 +10,7 @@ import io.annulus.api.ReadResult;
 import io.annulus.api.WriteOptions;
 import io.annulus.api.WriteResult;
 import io.annulus.api.bulk.KeyResult;
+import io.annulus.internal.task.Blocking;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -77,13 +78,13 @@ final class PlainCalls {
     Call getsInFlight() {
         return onBatch(
                 "gets in flight",
-                entries -> entries.stream().map(this::read).toList().forEach(Checks::await));
+                entries -> entries.stream().map(this::read).toList().forEach(Blocking::await));
     }
 
     Call putsInFlight() {
         return onBatch(
                 "puts in flight",
-                entries -> entries.stream().map(this::write).toList().forEach(Checks::await));
+                entries -> entries.stream().map(this::write).toList().forEach(Blocking::await));
     }
 
     Call smallGet() {
