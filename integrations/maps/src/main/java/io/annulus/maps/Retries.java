@@ -55,8 +55,9 @@ final class Retries {
 
     /** Goes on after a pause, or fails with the cause if the time is over or the node stops. */
     <T> CompletionStage<T> later(Throwable cause, Supplier<CompletionStage<T>> next) {
-        long millis =
-                Math.max(pauseMillis, cause instanceof OverloadedException overload ? overload.retryAfterMillis() : 0);
+        long estimate = cause instanceof OverloadedException overload ? overload.retryAfterMillis() : 0;
+        // The estimate may be as long as the last attempt has waited, and must not use up the time.
+        long millis = Math.max(pauseMillis, Math.min(estimate, leftMillis() / 4));
         pauseMillis = Math.min(MOST_PAUSE_MILLIS, 2 * pauseMillis);
         if (leftMillis() < millis + LEAST_ATTEMPT_MILLIS) {
             return CompletableFuture.failedFuture(cause);

@@ -5,6 +5,7 @@ import io.annulus.api.LimitExceededException;
 import io.annulus.api.Receipt;
 import io.annulus.api.type.Change;
 import io.annulus.api.type.DataType;
+import io.annulus.internal.ValueLimit;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -83,8 +84,7 @@ final class Capacity {
                         + (type == DataType.COUNTER || type == DataType.FLAG
                                 ? " Its state lists every writer that it has had. Move its value to a new key,"
                                 : " Remove entries, spread them over more keys,")
-                        + " or raise maxValueBytes in annulus.keyspace-"
-                        + keyspace.name() + ".cfg on every node.",
+                        + " " + ValueLimit.orRaise(keyspace),
                 Receipt.none(0));
     }
 }

@@ -7,6 +7,7 @@ import io.annulus.api.Receipt;
 import io.annulus.api.WriteOptions;
 import io.annulus.api.ring.Token;
 import io.annulus.internal.PriorRead;
+import io.annulus.internal.ValueLimit;
 import io.annulus.replication.node.context.NodeContext;
 import io.annulus.replication.node.context.Placement;
 import io.annulus.spi.version.Versioning;
@@ -110,8 +111,7 @@ public record ArgumentChecks(NodeContext node, Versioning versioning, Supplier<I
                 "The value of " + value.length + " bytes exceeds the limit of "
                         + settings().maxValueBytes() + " bytes for keyspace '"
                         + settings().name()
-                        + "'. The write was not applied. Store a smaller value, or raise maxValueBytes in"
-                        + " annulus.keyspace-" + settings().name() + ".cfg on every node.",
+                        + "'. The write was not applied. Store a smaller value, " + ValueLimit.orRaise(settings()),
                 Receipt.none(options.acks()));
     }
 
