@@ -66,21 +66,14 @@ final class Chains {
         return link != null && node.now() - link.decidedNanos() < PAUSE_NANOS ? link.rounds() : 0;
     }
 
-    /**
-     * Whether a proposal should carry a promise for the next round.
-     *
-     * @param takesLease whether it acquires a lease, whose release this node will write too
-     */
-    boolean expectsWrite(RecordKey key, int earlierRounds, boolean takesLease, int valueBytes) {
+    /** Whether a proposal should carry a promise for the next round. */
+    boolean expectsWrite(RecordKey key, int earlierRounds, int valueBytes) {
         Link link = links.get(key);
-        return (takesLease || earlierRounds >= UNCHAINED_ROUNDS && link != null)
-                && !expectsRival(link)
+        return earlierRounds >= UNCHAINED_ROUNDS
+                && link != null
+                && node.now() - link.quietNanos() >= 0
                 && valueBytes <= MOST_PROPOSAL_BYTES
                 && node.ring().featureLevel() >= FeatureLevel.FIFTH;
-    }
-
-    private boolean expectsRival(Link last) {
-        return last != null && node.now() - last.quietNanos() < 0;
     }
 
     /** The decided proposal whose promise the next round of a key may use. It is returned only once. */
@@ -133,7 +126,7 @@ final class Chains {
         long now = node.now();
         long quietNanos = last == null ? now : last.quietNanos();
         KeyBallot ballot = proposal.accepted();
-        boolean goesOn = !proposal.promised().equals(ballot) && !expectsRival(last);
+        boolean goesOn = !proposal.promised().equals(ballot) && now - quietNanos >= 0;
         Cancellable closing = goesOn ? node.at(now + PAUSE_NANOS, () -> close.accept(key, ballot)) : NO_TIMER;
         replace(
                 key,

@@ -403,9 +403,6 @@ final class Proposer extends InFlightOperation {
                     && chains.expectsWrite(
                             name,
                             earlierRounds,
-                            Claims.isLeaseKey(key)
-                                    && stored.value().isEmpty()
-                                    && value.value().isPresent(),
                             value.value().map(bytes -> bytes.length).orElse(0));
             AcceptorState proposal = new AcceptorState(goesOn ? Ballots.promiseAfter(ballot) : ballot, ballot, value);
             byte[] encoded = records.format().encode(proposal);

@@ -26,17 +26,17 @@ class ConsensusCostTest {
     private long bytesFromOthers;
 
     @Test
-    void aLockAndUnlockTakeThreeRoundTripsAlsoForANewName() {
+    void aLockAndUnlockTakeFourRoundTripsAlsoForANewName() {
         lockAndUnlock("job");
         lockAndUnlock("job");
 
         countRepliesTo(1);
         lockAndUnlock("job");
-        assertEquals(3 * 3, replies);
+        assertEquals(4 * 3, replies);
 
         countRepliesTo(1);
         lockAndUnlock("other");
-        assertEquals(3 * 3, replies);
+        assertEquals(4 * 3, replies);
     }
 
     @Test
@@ -50,7 +50,7 @@ class ConsensusCostTest {
         IntStream.range(0, 41).forEach(any -> cycle.run());
         ring.seconds(1);
 
-        assertEquals((3 + 40 * 9 / 4) * 3, replies);
+        assertEquals((4 + 40 * 9 / 4) * 3, replies);
     }
 
     @Test

@@ -116,8 +116,6 @@ class LeaseBreaksTest {
         List<Integer> others = cluster.except(owners);
         cluster.isolate(owners.get(2));
         Lease first = hold(cluster, others.get(0), LONGEST);
-        // The round that closes the claim's chain must miss the third owner too.
-        cluster.seconds(1);
         owners.subList(0, 2).forEach(owner -> cluster.node(owner).die());
         cluster.world.network().heal();
         cluster.seconds(8);
