@@ -17,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -66,7 +67,7 @@ class StoreStageTest {
 
     /** Thousands of threads that each look ten times a second take the event loop's core. */
     @Test
-    void aWaitingThreadLooksAtItsCallbacksLessAndLessOften() {
+    void manyWaitingThreadsLookAtTheirCallbacksLessOften() {
         AtomicInteger looks = new AtomicInteger();
         StoreStage<String> late = new StoreStage<>(new Callbacks() {
             @Override
@@ -82,9 +83,16 @@ class StoreStageTest {
         });
         late.deliver("tea");
 
-        assertThrows(TimeoutException.class, () -> late.get(700, TimeUnit.MILLISECONDS));
+        ExecutorService threads = Executors.newCachedThreadPool();
+        Runnable waits = () -> assertThrows(TimeoutException.class, () -> late.get(1_500, TimeUnit.MILLISECONDS));
 
-        assertEquals(3, looks.get());
+        Stream.generate(() -> CompletableFuture.runAsync(waits, threads))
+                .limit(500)
+                .toList()
+                .forEach(CompletableFuture::join);
+        threads.shutdown();
+
+        assertTrue(looks.get() < 4 * 500, looks + " looks");
     }
 
     @Test

@@ -12,6 +12,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -28,8 +29,14 @@ import java.util.function.Function;
  */
 public final class StoreStage<T> extends CompletableFuture<T> implements QueuedCall {
 
-    private static final long FIRST_LOOK_NANOS = 100_000_000L;
-    private static final int MOST_DOUBLINGS = 3;
+    private static final long LOOK_NANOS = 100_000_000L;
+    private static final long MOST_LOOK_NANOS = 5_000_000_000L;
+
+    /** So many waiting threads may look at the full rate. */
+    private static final int FEW_WAITERS = 32;
+
+    /** The threads in this JVM that wait for a stage and have looked at its callbacks before. */
+    private static final AtomicInteger SLOW_WAITERS = new AtomicInteger();
 
     private static final VarHandle WAITER = waiterHandle();
 
@@ -57,9 +64,6 @@ public final class StoreStage<T> extends CompletableFuture<T> implements QueuedC
 
     /** Set with {@link #lacksRoom} by the caller's thread, which alone runs it. */
     private Runnable onRetry = () -> {};
-
-    /** How often waiting threads have found the callbacks running. They may lose a count. */
-    private int looks;
 
     public StoreStage(Callbacks callbacks) {
         this.callbacks = callbacks;
@@ -121,21 +125,35 @@ public final class StoreStage<T> extends CompletableFuture<T> implements QueuedC
     @Override
     public T get(long timeout, TimeUnit unit) throws InterruptedException, ExecutionException, TimeoutException {
         long leftNanos = unit.toNanos(timeout);
-        while (true) {
-            long lookNanos = Math.min(leftNanos, nextLookNanos());
-            leftNanos -= lookNanos;
-            try {
-                return super.get(lookNanos, TimeUnit.NANOSECONDS);
-            } catch (TimeoutException e) {
-                Runnable queued = source.delivery;
-                if (queued != null && callbacks.isStarved()) {
-                    looks = 0;
-                    queued.run();
-                }
-                if (leftNanos == 0 && !isDone()) {
-                    throw e;
+        boolean isSlow = false;
+        try {
+            while (true) {
+                long lookNanos = Math.min(leftNanos, lookNanos());
+                leftNanos -= lookNanos;
+                try {
+                    return super.get(lookNanos, TimeUnit.NANOSECONDS);
+                } catch (TimeoutException e) {
+                    if (!isSlow) {
+                        isSlow = true;
+                        SLOW_WAITERS.incrementAndGet();
+                    }
+                    deliverIfStarved();
+                    if (leftNanos == 0 && !isDone()) {
+                        throw e;
+                    }
                 }
             }
+        } finally {
+            if (isSlow) {
+                SLOW_WAITERS.decrementAndGet();
+            }
+        }
+    }
+
+    private void deliverIfStarved() {
+        Runnable queued = source.delivery;
+        if (queued != null && callbacks.isStarved()) {
+            queued.run();
         }
     }
 
@@ -162,21 +180,19 @@ public final class StoreStage<T> extends CompletableFuture<T> implements QueuedC
     }
 
     /** Waiting threads wake up to see whether the callbacks are starved. At a fixed rate, thousands of them would keep the event loop from its core. */
-    private long nextLookNanos() {
-        int doublings = looks;
-        looks = Math.min(doublings + 1, MOST_DOUBLINGS);
-        return FIRST_LOOK_NANOS << doublings;
+    private static long lookNanos() {
+        return Math.min(MOST_LOOK_NANOS, LOOK_NANOS * (1 + SLOW_WAITERS.get() / FEW_WAITERS));
     }
 
-    /** Returns when the outcome is known or the thread is interrupted, but not always with the stage complete. */
+    /** The offer holds for one look, because a slower call gains nothing by it. The stage may be incomplete afterwards. */
     private void offerToDeliver() {
         Thread self = Thread.currentThread();
         if (!WAITER.compareAndSet(source, null, self)) {
             return;
         }
         whenComplete((result, failure) -> LockSupport.unpark(source.waiter));
-        while (source.delivery == null && !isDone() && !self.isInterrupted()) {
-            LockSupport.parkNanos(this, nextLookNanos());
+        if (source.delivery == null && !isDone()) {
+            LockSupport.parkNanos(this, LOOK_NANOS);
         }
         if (!WAITER.compareAndSet(source, self, null)) {
             // Any other callback may block. One of allOf or thenCombine derives no stage from this one.
