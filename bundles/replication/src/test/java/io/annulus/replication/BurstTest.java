@@ -1,5 +1,6 @@
 package io.annulus.replication;
 
+import io.annulus.api.feed.Subscription;
 import static io.annulus.replication.Cluster.bytes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -201,6 +202,20 @@ final class BurstTest {
         assertTrue(queued < 2 * RUNNING, queued + " reads were queued or running");
         cluster.runMillis(1_000);
         assertEquals(2_000, called.size());
+    }
+
+    @Test
+    void watchesThatAreClosedInTheQueueDoNotRead() {
+        List<Subscription> watches = IntStream.range(0, 2_000)
+                .mapToObj(i -> keyspace.watch(key(i), (key, now) -> {}))
+                .toList();
+        cluster.await(keyspace.put(KEY, bytes("a")));
+        watches.forEach(Subscription::close);
+        cluster.runMillis(5_000);
+
+        long reads = host.replication.annulus().status().load().reads();
+        assertTrue(reads < 1_000, reads + " reads");
+        assertTrue(host.isQuiet());
     }
 
     @Test

@@ -94,11 +94,11 @@ final class Acquisition extends InFlightOperation {
         turn.get().take(now + Math.max(timeoutNanos / 2, deadlineNanos - now));
     }
 
-    private void attempt() {
+    private void attempt(WindowTurn own) {
         if (!goesOn()) {
             return;
         }
-        if (turn.get().hasEnded()) {
+        if (own.hasEnded()) {
             fail(tooBusy());
             return;
         }

@@ -1,5 +1,7 @@
 package io.annulus.replication.keyspace.feed;
 
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
 import io.annulus.api.ReadResult;
 import io.annulus.api.Receipt;
 import io.annulus.api.cluster.NodeId;
@@ -99,6 +101,10 @@ public final class KeyWatch extends Listening {
 
     /** Returns the read, which ends before the listener is called. */
     private CompletionStage<ReadResult> readKey() {
+        if (isOver()) {
+            abandon();
+            return CompletableFuture.failedStage(new CancellationException());
+        }
         isStale = false;
         OptionalLong known = delivered;
         CompletionStage<ReadResult> reading = read.get();

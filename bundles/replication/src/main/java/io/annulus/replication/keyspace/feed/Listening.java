@@ -135,6 +135,10 @@ abstract class Listening extends InFlightOperation implements Subscription {
                 }));
     }
 
+    final boolean isOver() {
+        return isOver.get();
+    }
+
     /** Whether its last read failed. */
     final boolean isFailing() {
         return isFailing;

@@ -31,9 +31,8 @@ final class WatchTurns {
 
     /** @param read starts the read when it has its turn */
     void run(boolean isRetry, Supplier<CompletionStage<?>> read) {
-        WindowTurn[] turn = new WindowTurn[1];
-        turn[0] = new WindowTurn(node, isRetry ? retries : reads, 0, MOST_QUEUED_NANOS, () -> start(turn[0], read));
-        turn[0].take(node.now() + MOST_QUEUED_NANOS);
+        new WindowTurn(node, isRetry ? retries : reads, 0, MOST_QUEUED_NANOS, turn -> start(turn, read))
+                .take(node.now() + MOST_QUEUED_NANOS);
     }
 
     private void start(WindowTurn turn, Supplier<CompletionStage<?>> read) {

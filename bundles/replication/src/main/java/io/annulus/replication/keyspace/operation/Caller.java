@@ -164,14 +164,7 @@ public record Caller(
     /** Runs an operation on one key. A timeout of 0 stands for the keyspace's. */
     public <T> StoreStage<T> submit(
             Operation kind, Optional<WriteId> id, long bytes, int timeoutMillis, StoreStage<T> stage, Body<T> body) {
-        operations.submit(
-                new Asked(settings().name(), kind, id, Asked.Scope.KEY),
-                access,
-                bytes,
-                orDefault(timeoutMillis),
-                stage,
-                body);
-        return stage;
+        return submit(new Asked(settings().name(), kind, id, Asked.Scope.KEY), bytes, timeoutMillis, stage, body);
     }
 
     /** Runs an operation that spans many keys, nodes or steps, and therefore does not count in the keyspace's latencies. */
@@ -181,15 +174,15 @@ public record Caller(
 
     /** Reads a page of an iteration, once the consumer has room for a full one. */
     public <T> StoreStage<T> readPage(int timeoutMillis, Body<T> body) {
-        Asked asked = new Asked(settings().name(), Operation.GET, Optional.empty(), Asked.Scope.PAGE);
-        StoreStage<T> stage = newStage();
-        operations.submit(asked, access, 0, orDefault(timeoutMillis), stage, body);
-        return stage;
+        return submit(new Asked(settings().name(), Operation.GET, Optional.empty(), Asked.Scope.PAGE), 0, timeoutMillis, newStage(), body);
     }
 
     /** As {@link #run}, with a stage that the operation knows. */
     public <T> StoreStage<T> run(Operation kind, long bytes, int timeoutMillis, StoreStage<T> stage, Body<T> body) {
-        Asked asked = new Asked(settings().name(), kind, Optional.empty(), Asked.Scope.STEPS);
+        return submit(new Asked(settings().name(), kind, Optional.empty(), Asked.Scope.STEPS), bytes, timeoutMillis, stage, body);
+    }
+
+    private <T> StoreStage<T> submit(Asked asked, long bytes, int timeoutMillis, StoreStage<T> stage, Body<T> body) {
         operations.submit(asked, access, bytes, orDefault(timeoutMillis), stage, body);
         return stage;
     }

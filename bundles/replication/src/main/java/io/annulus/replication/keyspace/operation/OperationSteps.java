@@ -28,12 +28,12 @@ public record OperationSteps(NodeContext node, Operations operations) {
 
     /** Runs a task once the consumer's earlier writes have started, so that it overtakes none that waits for the window. */
     public void afterEarlierWrites(Caller caller, int leftMillis, Runnable task) {
-        WindowTurn[] turn = new WindowTurn[1];
-        turn[0] = new WindowTurn(node, caller.access().window(), 0, leftMillis * 1_000_000L, () -> {
-            turn[0].end(false);
-            task.run();
-        });
-        turn[0].take(node.now() + leftMillis * 1_000_000L);
+        long leftNanos = leftMillis * 1_000_000L;
+        new WindowTurn(node, caller.access().window(), 0, leftNanos, turn -> {
+                    turn.end(false);
+                    task.run();
+                })
+                .take(node.now() + leftNanos);
     }
 
     private final class Step<T> implements Completion<T> {
@@ -69,7 +69,7 @@ public record OperationSteps(NodeContext node, Operations operations) {
                 start();
             } else {
                 turn = Optional.of(
-                        new WindowTurn(node, caller.access().window(), bytes, timeoutMillis * 1_000_000L, this::start));
+                        new WindowTurn(node, caller.access().window(), bytes, timeoutMillis * 1_000_000L, own -> start()));
                 turn.get().take(beginNanos + timeoutMillis * 500_000L);
             }
         }

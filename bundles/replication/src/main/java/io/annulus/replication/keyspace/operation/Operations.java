@@ -219,7 +219,7 @@ public final class Operations {
             }
             access.begin(this);
             number = arrived++;
-            place = Optional.of(new WindowTurn(node, access.running(asked.onlyReads()), 0, timeoutNanos(), this::pace));
+            place = Optional.of(new WindowTurn(node, access.running(asked.onlyReads()), 0, timeoutNanos(), own -> pace()));
             place.get().take(patienceNanos());
         }
 
@@ -230,7 +230,7 @@ public final class Operations {
             }
             Optional<Window> window = window();
             if (window.isPresent() && !hasWaitedInVain()) {
-                turn = Optional.of(new WindowTurn(node, window.get(), bytes, timeoutNanos(), this::dequeue));
+                turn = Optional.of(new WindowTurn(node, window.get(), bytes, timeoutNanos(), own -> dequeue()));
                 turn.get().take(patienceNanos());
             } else {
                 dequeue();

@@ -1,5 +1,6 @@
 package io.annulus.replication.keyspace.scan;
 
+import io.annulus.replication.node.load.LargeReads;
 import io.annulus.api.bulk.Chunk;
 import io.annulus.api.bulk.Cursor;
 import io.annulus.api.ring.Token;
@@ -73,7 +74,7 @@ public final class DecidedScan implements Completion<Chunk<Scanned>> {
         }
         if (next == page.items().size()) {
             completion.onResult(new Chunk<>(decided, page.next()));
-        } else if (next > 0 && (bytes >= ScanHandler.PAGE_BYTES || leftMillis() <= 0)) {
+        } else if (next > 0 && (bytes >= LargeReads.PAGE_BYTES || leftMillis() <= 0)) {
             endEarly();
         } else {
             readSome();

@@ -1,5 +1,6 @@
 package io.annulus.replication.keyspace.scan;
 
+import io.annulus.replication.node.load.LargeReads;
 import io.annulus.api.AnnulusException;
 import io.annulus.api.GuaranteeNotMetException;
 import io.annulus.api.ReadOptions;
@@ -350,11 +351,11 @@ public final class PageScan extends InFlightOperation {
             hasAdvanced = true;
             run.filled(Math.max(
                     (double) (found.size() - foundBefore) / MOST_RECORDS,
-                    (double) (bytes - bytesBefore) / ScanHandler.PAGE_BYTES));
+                    (double) (bytes - bytesBefore) / LargeReads.PAGE_BYTES));
             cursor = cut.map(entry -> cursor.at(entry.token(), entry.key()))
                     .orElseGet(() -> cursor.at(new Token(last.high() + 1, 0), new byte[0]));
             boolean isLate = node.millisSince(startNanos) > level.timeoutMillis() / TIMEOUT_SHARES;
-            if (cut.isPresent() || isLate || found.size() >= MOST_RECORDS / 2 || bytes >= ScanHandler.PAGE_BYTES / 2) {
+            if (cut.isPresent() || isLate || found.size() >= MOST_RECORDS / 2 || bytes >= LargeReads.PAGE_BYTES / 2) {
                 deliver(Optional.of(cursor));
             } else {
                 ask();

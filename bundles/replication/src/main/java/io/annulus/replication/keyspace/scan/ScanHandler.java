@@ -33,8 +33,7 @@ import java.util.stream.IntStream;
 
 /** Answers a request for a page or the hash of an arc. A corrupt range or a replica that is not admitted gives no answer, never an empty one. Owned by the event loop. */
 public final class ScanHandler {
-    /** The size of a page, unless its first record is larger. */
-    public static final int PAGE_BYTES = LargeReads.PAGE_BYTES;
+
 
     private static final int MOST_READING = 32;
     private static final long MOST_WAIT_NANOS = 200_000_000;
@@ -113,7 +112,7 @@ public final class ScanHandler {
                 Optional.of(request.afterKey()).filter(key -> key.length > 0),
                 request.last(),
                 Optional.empty());
-        int sliceBytes = pacer.sliceBytes(PAGE_BYTES);
+        int sliceBytes = pacer.sliceBytes(LargeReads.PAGE_BYTES);
         pacer.charge(sliceBytes);
         PageReader.read(
                 node.loop(),
@@ -210,7 +209,7 @@ public final class ScanHandler {
         leaves.keepLeaves(arcBits + 2 * MerkleLeaves.PART_BITS);
         leaves.readParts(
                 prefix,
-                PAGE_BYTES,
+                LargeReads.PAGE_BYTES,
                 Completion.of(
                         parts -> {
                             reading--;

@@ -1,5 +1,6 @@
 package io.annulus.replication.node.context;
 
+import java.util.function.Consumer;
 import io.annulus.replication.node.load.Window;
 import io.annulus.spi.runtime.Cancellable;
 import io.annulus.support.loop.MachineState;
@@ -27,14 +28,14 @@ public final class WindowTurn extends InFlightOperation {
     private final Window window;
     private final long bytes;
     private final long timeoutNanos;
-    private final Runnable operation;
+    private final Consumer<WindowTurn> operation;
     private final Runnable entered = this::onEntered;
     private State state = State.WAITING;
     private Cancellable timer = () -> {};
     private long enteredNanos;
 
     /** @param operation starts the operation, or rejects it if its time has passed or the node is closed */
-    public WindowTurn(NodeContext node, Window window, long bytes, long timeoutNanos, Runnable operation) {
+    public WindowTurn(NodeContext node, Window window, long bytes, long timeoutNanos, Consumer<WindowTurn> operation) {
         this.node = node;
         this.window = window;
         this.bytes = bytes;
@@ -51,7 +52,7 @@ public final class WindowTurn extends InFlightOperation {
         if (window.tryEnter(bytes)) {
             enteredNanos = node.now();
             state = state.to(State.STARTED);
-            operation.run();
+            operation.accept(this);
         } else {
             window.await(bytes, entered);
             node.inFlight().begin(this);
@@ -63,7 +64,7 @@ public final class WindowTurn extends InFlightOperation {
     public void abandon() {
         if (state == State.WAITING || state == State.ENTERED) {
             end(false);
-            operation.run();
+            operation.accept(this);
         }
     }
 
@@ -94,7 +95,7 @@ public final class WindowTurn extends InFlightOperation {
             if (state == State.ENTERED) {
                 state = state.to(State.STARTED);
                 stopWaiting();
-                operation.run();
+                operation.accept(this);
             }
         });
     }

@@ -4,7 +4,7 @@ import java.util.Optional;
 
 /** Has the reads of one client wait until the queues have room for their answers. Owned by the event loop. */
 public final class LargeReads {
-    /** The greatest size of a page of an iteration. */
+    /** The size of a page of an iteration, unless its first record is larger. */
     public static final int PAGE_BYTES = 1 << 20;
 
     private static final int SMALL_BYTES = 2 << 10;
