@@ -71,7 +71,7 @@ import io.annulus.support.config.keys.TransportKeys;
 import io.annulus.support.loop.LoopCall;
 import io.annulus.transport.NodeIdentity;
 import io.annulus.transport.TransportConfig;
-import io.annulus.transport.aeron.AeronMessenger;
+import io.annulus.transport.aeron.Transport;
 import io.annulus.transport.aeron.MemoryMessenger;
 import io.annulus.transport.aeron.NodeKey;
 import io.annulus.versioning.DotSource;
@@ -242,13 +242,12 @@ public final class AnnulusNode implements AutoCloseable {
         Values transport = history.keep(keys.values(TransportKeys.FILE), TransportKeys.CLUSTER_NAME);
         history.notices().forEach(LOG::warn);
         disk.expireBy(runtime.loop(), runtime.clock());
-        AeronMessenger messenger = AeronMessenger.start(
+        Transport messenger = Transport.start(
                 TransportConfig.of(transport),
                 new NodeIdentity(settings.node(), storage.identity().storeId(), settings.endpoint()),
                 TransportConfig.bindAddress(transport, settings.endpoint()),
                 key.map(NodeKey::keyring),
-                runtime.loop(),
-                runtime.time());
+                runtime);
         parts.push(messenger);
         traffic = messenger;
         parts.push(runtime.problems().add(messenger::problems)::cancel);

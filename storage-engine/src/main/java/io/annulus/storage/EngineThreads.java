@@ -1,12 +1,13 @@
 package io.annulus.storage;
 
+import java.util.Optional;
 import io.annulus.spi.runtime.Completion;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.LongConsumer;
 
 /**
- * Where the work that blocks runs. Each but compaction, reads and scans runs its tasks one after the other, in order.
+ * Where the work that blocks runs. Each but compaction, reads, scans and lookups runs its tasks one after the other, in order.
  *
  * @param log writes and syncs the commit log, then the memtables
  * @param store writes memtables out, and owns manifest and log segments
@@ -15,6 +16,7 @@ import java.util.function.LongConsumer;
  * @param reads reads sorted tables
  * @param packing packs large records that wait for the log
  * @param scans reads ranges, so that lookups never queue behind those
+ * @param lookups searches memory for a busy loop, and never waits for the disk
  * @param rest pauses the calling thread for some nanoseconds
  */
 public record EngineThreads(
@@ -25,6 +27,7 @@ public record EngineThreads(
         Executor reads,
         Executor packing,
         Executor scans,
+        Optional<Executor> lookups,
         LongConsumer rest) {
 
     /** Runs a task, or fails its completion if the thread has ended already. */

@@ -14,7 +14,7 @@ import java.util.TreeMap;
 /**
  * One lookup on the loop: what memtables, the block cache and the page cache hold is found at once; the blocks that are missing are asked for, all at
  * the same time, and when the last has come the walk over the runs is made once more, with what the first one found. Owned by
- * the loop.
+ * the loop, or by a lookup thread until that hands it over.
  */
 final class Lookup {
 

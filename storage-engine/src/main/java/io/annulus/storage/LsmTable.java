@@ -146,7 +146,7 @@ final class LsmTable implements Table, MemoryReads {
     public void read(Token token, byte[] key, Completion<Optional<byte[]>> completion) {
         DeadKeys dead = deadKeys;
         long cutoffMillis = dead.exactCutoffMillis();
-        read(
+        TableRead read = new TableRead(this, reads,
                 new EntryKey(token, key),
                 cutoffMillis == DeadKeys.NO_CUTOFF
                         ? completion
@@ -154,6 +154,7 @@ final class LsmTable implements Table, MemoryReads {
                                 found -> completion.onResult(
                                         found.filter(record -> !dead.isDead(key, record, cutoffMillis))),
                                 completion::onFailure));
+        reads.begin(token, read);
     }
 
     @Override
@@ -311,6 +312,7 @@ final class LsmTable implements Table, MemoryReads {
 
     /** A record was joined into it, or may have been; loop. */
     void joined(Token token) {
+        reads.writeEnded(token);
         for (int i = 0; i < listeners.size(); i++) {
             listeners.get(i).accept(token);
         }
@@ -398,15 +400,14 @@ final class LsmTable implements Table, MemoryReads {
         return new EntryKey(token, key);
     }
 
-    private void read(EntryKey place, Completion<Optional<byte[]>> completion) {
-        if (pipeline.isClosed()) {
-            completion.onFailure(Refusal.closed());
-            return;
-        }
-        // In this order: who sees a healed range finds the records that healed it.
-        Healed healed = quarantine.healed(number);
-        Lookup lookup = new Lookup(view.get(), healed, place, join(), reads.loads());
-        reads.end(lookup, () -> read(place, completion), completion);
+    /** Any thread. */
+    boolean isClosed() {
+        return pipeline.isClosed();
+    }
+
+    /** Any thread. */
+    Healed healed() {
+        return quarantine.healed(number);
     }
 
     record Source(SSTable sstable, TokenRanges passedOver) {}

@@ -1,5 +1,6 @@
 package io.annulus.storage;
 
+import io.annulus.api.ring.Token;
 import io.annulus.spi.runtime.Completion;
 import io.annulus.spi.runtime.EventLoop;
 import io.annulus.spi.runtime.Stage;
@@ -29,6 +30,7 @@ final class Reads {
     private final Executor scans;
     private final int limit;
     private final BlockLoads loads;
+    private final Optional<LookupBatches> batches;
     private final ReadCounts counts = new ReadCounts();
 
     /** Without scans, which take long by themselves, and for which no caller waits. */
@@ -47,6 +49,22 @@ final class Reads {
         this.limit = parts.config().queuedReads();
         this.loads = new BlockLoads(loop, threads);
         this.lookups = new Backlog(loop);
+        this.batches = parts.threads().lookups().map(pool -> new LookupBatches(loop, pool));
+    }
+
+    /** Begins a read here, or on a lookup thread if there are any and the loop is busy. */
+    void begin(Token token, TableRead read) {
+        if (batches.isPresent() && batches.get().takesNext()) {
+            batches.get().add(token, read);
+        } else {
+            read.run();
+        }
+    }
+
+    void writeEnded(Token token) {
+        if (batches.isPresent()) {
+            batches.get().writeEnded(token);
+        }
     }
 
     /** The source of blocks for lookups. */

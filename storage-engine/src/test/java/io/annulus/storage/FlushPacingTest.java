@@ -1,5 +1,6 @@
 package io.annulus.storage;
 
+import java.util.Optional;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.annulus.api.ring.Token;
@@ -56,7 +57,7 @@ class FlushPacingTest {
         Executor quick = node.thread("others", () -> 1);
         Executor store = node.thread("store", () -> FLUSH_DELAY.toNanos() / 2);
         EngineThreads threads =
-                new EngineThreads(quick, store, quick, quick, quick, quick, quick, nanos -> restedNanos += nanos);
+                new EngineThreads(quick, store, quick, quick, quick, quick, quick, Optional.empty(), nanos -> restedNanos += nanos);
         LsmEngine engine = PipelineFixture.open(
                 new SimulatedFiles(world.random().fork("files")),
                 node.loop(),

@@ -1,5 +1,6 @@
 package io.annulus.storage;
 
+import java.util.Optional;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -37,6 +38,7 @@ class PackedAheadWritesTest extends EngineFixture {
                 world::execute,
                 packing::add,
                 world::execute,
+                Optional.empty(),
                 nanos -> {});
         Table table = PipelineFixture.open(disk, world, threads, PipelineFixture.config(1 << 20))
                 .openTable(spec);

@@ -1,5 +1,7 @@
 package io.annulus.transport.aeron;
 
+import io.annulus.spi.runtime.EventLoop;
+import java.util.Optional;
 import io.annulus.api.cluster.Endpoint;
 import io.annulus.spi.message.Message;
 import io.annulus.spi.message.Verb;
@@ -24,10 +26,11 @@ import java.util.Set;
  * What a messenger does without a network: it keeps the handlers, and delivers the node's messages to itself. Those skip the wire, and wait for a
  * later turn of the loop like all others. Their queue belongs to the loop.
  */
-abstract sealed class AbstractMessenger implements Messenger, Network permits AeronMessenger, MemoryMessenger {
+abstract sealed class AbstractMessenger implements Messenger, Network permits AeronMessenger, MemoryMessenger, ThreadedMessenger {
 
     final TransportConfig config;
-    final TransportStats stats = new TransportStats();
+    final TimeSource time;
+    final TransportStats stats;
     final FaultLog faults;
     final Handlers handlers;
 
@@ -39,9 +42,22 @@ abstract sealed class AbstractMessenger implements Messenger, Network permits Ae
     AbstractMessenger(TransportConfig config, NodeIdentity identity, TimeSource time) {
         this.config = Objects.requireNonNull(config, "config");
         local = Objects.requireNonNull(identity, "identity").endpoint();
-        faults = new FaultLog(Objects.requireNonNull(time, "time"));
+        this.time = Objects.requireNonNull(time, "time");
+        stats = new TransportStats();
+        faults = new FaultLog(time);
         handlers = new Handlers(stats, faults);
         self = new Sender(identity.node(), identity.storeId(), local);
+    }
+
+    /** Shares the handlers and counters of another messenger. */
+    AbstractMessenger(AbstractMessenger other) {
+        config = other.config;
+        local = other.local;
+        time = other.time;
+        stats = other.stats;
+        faults = other.faults;
+        handlers = other.handlers;
+        self = other.self;
     }
 
     @Override
@@ -72,6 +88,23 @@ abstract sealed class AbstractMessenger implements Messenger, Network permits Ae
     @Override
     public int peerQueueBytes() {
         return config.peerQueueBytes();
+    }
+
+    /** Counts a refusal, and returns whether there was none. */
+    final boolean isAccepted(Optional<TransportCounter> refusal) {
+        if (refusal.isPresent()) {
+            stats.count(refusal.get());
+        }
+        return refusal.isEmpty();
+    }
+
+    /** Has a later task deliver a message, or returns why it does not. */
+    final Optional<TransportCounter> sendToSelf(Message message, EventLoop loop) {
+        if (!offerToSelf(message)) {
+            return Optional.of(TransportCounter.REFUSED_QUEUE_FULL);
+        }
+        loop.execute(() -> deliverToSelf(1));
+        return Optional.empty();
     }
 
     /** False if the queue is full. */

@@ -35,10 +35,10 @@ import java.util.stream.Stream;
 import org.agrona.ExpandableArrayBuffer;
 
 /**
- * The messenger over Aeron UDP. {@link #send} belongs to the event loop, which also drives Aeron and delivers what arrives;
+ * The messenger over Aeron UDP. {@link #send} belongs to the loop that it runs on, which also drives Aeron and delivers what arrives;
  * listening is for any thread. Lives from {@link #start} to {@link #close}, both on any thread but not inside a handler.
  */
-public final class AeronMessenger extends AbstractMessenger implements AutoCloseable {
+public final class AeronMessenger extends AbstractMessenger implements Transport {
 
     private static final Problem STOPPED = new Problem(
             Problem.TRANSPORT,
@@ -51,7 +51,6 @@ public final class AeronMessenger extends AbstractMessenger implements AutoClose
     private static final long CLOSE_SECONDS = 5;
     private static final long TICK_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    private final TimeSource time;
     private final FrameWriter writer;
     private final Optional<SealedChannels> sealed;
     private final EmbeddedAeron aeron;
@@ -66,6 +65,9 @@ public final class AeronMessenger extends AbstractMessenger implements AutoClose
 
     /** Set by the thread that starts the messenger, and cancelled by the loop or the thread that closes it. */
     private volatile Cancellable polling = () -> {};
+
+    /** Set once, before the loop polls. */
+    private Inbox inbox;
 
     private ExpandableArrayBuffer outgoing = new ExpandableArrayBuffer(SCRATCH_BYTES);
     /** Written by the loop each second, read by whoever shows it: the driver's own memory is gone once it is closed. */
@@ -86,7 +88,6 @@ public final class AeronMessenger extends AbstractMessenger implements AutoClose
             TransportConfig config, NodeIdentity identity, Endpoint bind, Optional<Keyring> keyring, TimeSource time)
             throws IOException {
         super(config, identity, time);
-        this.time = time;
         capacity = new PeerCapacity(config.expectedPeers(), ProcessLimits.openFiles());
         limit = new HostLimit(time);
         writer = new FrameWriter(config.clusterName(), identity);
@@ -94,7 +95,7 @@ public final class AeronMessenger extends AbstractMessenger implements AutoClose
         sealed = keyring.map(keys ->
                 new SealedChannels(new Sealing(keys, config.clusterName(), identity, time), time, stats, faults));
         aeron = new EmbeddedAeron(config, identity, bind, time, sealed, stats, this::onAeronError);
-        lanes = lanes(new Peer.Shared(config, aeron, writer, handlers, time, stats, faults));
+        lanes = lanes(new Peer.Shared(config, aeron, writer, time, stats, faults));
     }
 
     private List<Lane> lanes(Peer.Shared shared) throws IOException {
@@ -140,10 +141,53 @@ public final class AeronMessenger extends AbstractMessenger implements AutoClose
             EventLoop loop,
             TimeSource time)
             throws IOException {
-        AeronMessenger messenger =
-                Uninterrupted.call("kv-aeron-start", () -> new AeronMessenger(config, identity, bind, keyring, time));
-        messenger.polling = loop.addPollable(messenger.new Poller());
+        AeronMessenger messenger = open(config, identity, bind, keyring, time);
+        messenger.runOn(loop, messenger.handlers);
         return messenger;
+    }
+
+    /** Binds the port. {@link #runOn} must follow. */
+    static AeronMessenger open(
+            TransportConfig config, NodeIdentity identity, Endpoint bind, Optional<Keyring> keyring, TimeSource time)
+            throws IOException {
+        return Uninterrupted.call("kv-aeron-start", () -> new AeronMessenger(config, identity, bind, keyring, time));
+    }
+
+    void runOn(EventLoop loop, Inbox arrivals) {
+        inbox = arrivals;
+        polling = loop.addPollable(new Poller());
+    }
+
+    /** Any thread. */
+    boolean isStopped() {
+        return closed || failed;
+    }
+
+    /** For a sender on another thread than the loop. */
+    Departures.Queues queues() {
+        return new Departures.Queues() {
+            @Override
+            public void transmit(Endpoint to, Message message, long bytes, long acceptedNanos) {
+                boolean isLate = time.nanos() - acceptedNanos > TimeUnit.MILLISECONDS.toNanos(config.queueMillis());
+                isAccepted(isLate ? Optional.of(TransportCounter.DROPPED_UNREACHABLE) : trySend(to, message, bytes, acceptedNanos));
+            }
+
+            @Override
+            public void refused(TrafficClass traffic, Endpoint peer, int messages) {
+                if (turn.tryLock()) {
+                    try {
+                        lanes.get(traffic.ordinal()).countRefused(peer, messages);
+                    } finally {
+                        turn.unlock();
+                    }
+                }
+            }
+
+            @Override
+            public Peer.Backlog backlog(TrafficClass traffic, Endpoint peer, long nowNanos) {
+                return lanes.get(traffic.ordinal()).peers.backlogOf(peer, nowNanos);
+            }
+        };
     }
 
     @Override
@@ -182,9 +226,9 @@ public final class AeronMessenger extends AbstractMessenger implements AutoClose
         return capacity.shortagesFor(members);
     }
 
-    /** Reports a messenger that can no longer send or receive, a limit of the host, and paths that are too narrow. Any thread. */
+    @Override
     public List<Problem> problems() {
-        return closed || failed
+        return isStopped()
                 ? List.of(STOPPED)
                 : Stream.concat(limit.problem().stream(), aeron.sockets().mtus().problems().stream())
                         .toList();
@@ -228,21 +272,18 @@ public final class AeronMessenger extends AbstractMessenger implements AutoClose
     @Override
     public boolean send(Endpoint to, Message message) {
         Objects.requireNonNull(to, "to");
-        Optional<TransportCounter> refusal =
-                turn.tryLock() ? trySend(to, message) : Optional.of(TransportCounter.REFUSED_CLOSED);
-        if (refusal.isPresent()) {
-            stats.count(refusal.get());
-        }
-        return refusal.isEmpty();
+        return isAccepted(trySend(to, message, MessageSize.estimate(message), time.nanos()));
     }
 
-    /** Sends and gives the lock back; what it returns is why the message was not sent. */
-    private Optional<TransportCounter> trySend(Endpoint to, Message message) {
+    /** Returns why the message was not sent. Its time in the queue counts from {@code now}. */
+    private Optional<TransportCounter> trySend(Endpoint to, Message message, long size, long now) {
+        if (!turn.tryLock()) {
+            return Optional.of(TransportCounter.REFUSED_CLOSED);
+        }
         try {
-            if (closed || failed) {
+            if (isStopped()) {
                 return Optional.of(TransportCounter.REFUSED_CLOSED);
             }
-            long size = MessageSize.estimate(message);
             if (size > config.lengths().messageBytes()) {
                 return Optional.of(TransportCounter.REFUSED_TOO_LARGE);
             }
@@ -250,14 +291,13 @@ public final class AeronMessenger extends AbstractMessenger implements AutoClose
             if (to.equals(local())) {
                 return offerToSelf(message) ? Optional.empty() : Optional.of(TransportCounter.REFUSED_QUEUE_FULL);
             }
-            return sendToPeer(to, message, size);
+            return sendToPeer(to, message, size, now);
         } finally {
             turn.unlock();
         }
     }
 
-    private Optional<TransportCounter> sendToPeer(Endpoint to, Message message, long size) {
-        long now = time.nanos();
+    private Optional<TransportCounter> sendToPeer(Endpoint to, Message message, long size, long now) {
         TrafficClass traffic = TrafficClass.of(message, size);
         Lane lane = lanes.get(traffic.ordinal());
         Optional<Peer> peer = lane.peers.at(to, now);
@@ -265,7 +305,7 @@ public final class AeronMessenger extends AbstractMessenger implements AutoClose
             return Optional.of(TransportCounter.REFUSED_NO_ROUTE);
         }
         if (!peer.get().mayTake(size, now)) {
-            lane.count(false);
+            lane.countRefused(to, 1);
             return Optional.of(TransportCounter.REFUSED_QUEUE_FULL);
         }
         int length;
@@ -283,17 +323,21 @@ public final class AeronMessenger extends AbstractMessenger implements AutoClose
         if (outgoing.capacity() > KEPT_SCRATCH_BYTES) {
             outgoing = new ExpandableArrayBuffer(SCRATCH_BYTES);
         }
-        lane.count(taken);
-        return taken ? Optional.empty() : Optional.of(TransportCounter.REFUSED_QUEUE_FULL);
+        if (!taken) {
+            lane.countRefused(to, 1);
+            return Optional.of(TransportCounter.REFUSED_QUEUE_FULL);
+        }
+        lane.countTaken();
+        return Optional.empty();
     }
 
     /** One turn of the loop. */
-    private int poll() {
+    int poll() {
         if (!turn.tryLock()) {
             return 0;
         }
         try {
-            if (closed || failed) {
+            if (isStopped()) {
                 // The sockets are no longer read, so they would wake the loop continuously.
                 polling.cancel();
                 return 0;
@@ -318,7 +362,7 @@ public final class AeronMessenger extends AbstractMessenger implements AutoClose
             return 0;
         }
         for (Lane lane : lanes) {
-            work += lane.receive(aeron.sockets().turnNanos());
+            work += inbox.hasRoom(lane.traffic) ? lane.receive(aeron.sockets().turnNanos(), inbox) : 0;
         }
         work += deliverToSelf(SELF_BATCH);
         long now = time.nanos();
@@ -331,6 +375,7 @@ public final class AeronMessenger extends AbstractMessenger implements AutoClose
             driverCounts = aeron.counters();
             sealed.ifPresent(channels -> channels.incoming().expire(now));
         }
+        inbox.turnEnded(now);
         sleepNanos = work == 0 ? aeron.sockets().sleepNanos(now) : 0;
         return work;
     }

@@ -1,5 +1,7 @@
 package io.annulus.transport.aeron;
 
+import io.annulus.transport.frame.Frame;
+import io.annulus.transport.TrafficClass;
 import io.annulus.spi.message.Message;
 import io.annulus.spi.message.Verb;
 import io.annulus.spi.runtime.Cancellable;
@@ -13,7 +15,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 
 /** Who takes the messages of each verb. Listeners come and go on any thread; delivery is on the loop. */
-final class Handlers {
+final class Handlers implements Inbox {
 
     /** One slot a verb, written by whoever listens, read by the loop. */
     private final AtomicReferenceArray<MessageHandler> byVerb = new AtomicReferenceArray<>(Verb.values().length);
@@ -43,6 +45,11 @@ final class Handlers {
         for (Verb verb : verbs) {
             byVerb.compareAndSet(verb.ordinal(), handler, null);
         }
+    }
+
+    @Override
+    public void add(TrafficClass traffic, Frame frame, int bytes) {
+        deliver(frame.sender(), frame.message(), TransportCounter.FRAMES_RECEIVED);
     }
 
     /** Delivers a message and counts it; what the handler throws ends here. */

@@ -36,8 +36,8 @@ final class Lane {
     private static final int SCRATCH_BYTES = 4 << 10;
 
     final Peers peers;
+    final TrafficClass traffic;
 
-    private final TrafficClass traffic;
     private final TurnLength turn;
     private final Peer.Shared shared;
     private final FrameReader reader;
@@ -53,6 +53,7 @@ final class Lane {
 
     private final Predicate<Endpoint> isFar = this::isFar;
     private byte[] incoming = new byte[SCRATCH_BYTES];
+    private Inbox inbox;
     private long taken;
     private long refused;
     private int messagesLeft;
@@ -75,7 +76,8 @@ final class Lane {
     }
 
     /** Hands over what has come, and returns 0 only if nothing was consumed. */
-    int receive(long nowNanos) {
+    int receive(long nowNanos, Inbox arrivals) {
+        inbox = arrivals;
         messagesLeft = turn.messages();
         bytesLeft = turn.bytes();
         int work = 0;
@@ -137,10 +139,13 @@ final class Lane {
         }
     }
 
-    /** A message was taken by the queue of its peer, or was not. */
-    void count(boolean isTaken) {
-        taken += isTaken ? 1 : 0;
-        refused += isTaken ? 0 : 1;
+    void countTaken() {
+        taken++;
+    }
+
+    void countRefused(Endpoint peer, int messages) {
+        refused += messages;
+        peers.countRefused(peer, messages);
     }
 
     /** What waits for all peers together. */
@@ -242,6 +247,6 @@ final class Lane {
             peers.setOpposite(frame.sender().endpoint(), source.inflow);
         }
         source.count(frame.sender(), length);
-        shared.handlers().deliver(frame.sender(), frame.message(), TransportCounter.FRAMES_RECEIVED);
+        inbox.add(traffic, frame, length);
     }
 }

@@ -1,5 +1,6 @@
 package io.annulus.transport.aeron;
 
+import java.util.Optional;
 import io.annulus.api.cluster.Endpoint;
 import io.annulus.api.net.PeerTraffic;
 import io.annulus.spi.message.Message;
@@ -25,21 +26,12 @@ public final class MemoryMessenger extends AbstractMessenger {
     @Override
     public boolean send(Endpoint to, Message message) {
         if (!to.equals(local())) {
-            return refuse(TransportCounter.REFUSED_CLOSED);
+            return isAccepted(Optional.of(TransportCounter.REFUSED_CLOSED));
         }
-        if (MessageSize.estimate(message) > config.lengths().messageBytes()) {
-            return refuse(TransportCounter.REFUSED_TOO_LARGE);
-        }
-        if (!offerToSelf(message)) {
-            return refuse(TransportCounter.REFUSED_QUEUE_FULL);
-        }
-        loop.execute(() -> deliverToSelf(1));
-        return true;
-    }
-
-    private boolean refuse(TransportCounter reason) {
-        stats.count(reason);
-        return false;
+        return isAccepted(
+                MessageSize.estimate(message) > config.lengths().messageBytes()
+                        ? Optional.of(TransportCounter.REFUSED_TOO_LARGE)
+                        : sendToSelf(message, loop));
     }
 
     @Override

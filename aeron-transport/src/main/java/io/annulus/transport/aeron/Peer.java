@@ -1,5 +1,6 @@
 package io.annulus.transport.aeron;
 
+import java.util.Optional;
 import io.aeron.Aeron;
 import io.aeron.ExclusivePublication;
 import io.aeron.Publication;
@@ -64,7 +65,6 @@ final class Peer {
             TransportConfig config,
             EmbeddedAeron aeron,
             FrameWriter writer,
-            Handlers handlers,
             TimeSource time,
             TransportStats stats,
             FaultLog faults) {}
@@ -73,6 +73,12 @@ final class Peer {
     record Sent(long messages, long bytes, long waitingBytes, long refused) {
 
         static final Sent NOTHING = new Sent(0, 0, 0, 0);
+    }
+
+    /** What is queued, and why nothing can be added. */
+    record Backlog(long bytes, int messages, Optional<TransportCounter> refusal) {
+
+        static final Backlog NONE = new Backlog(0, 0, Optional.empty());
     }
 
     private final Endpoint endpoint;
@@ -186,6 +192,17 @@ final class Peer {
         return publication != null && queue.isEmpty() && traffic != TrafficClass.BULK && !outflow.isUnanswered();
     }
 
+    void countRefused(int messages) {
+        refused += messages;
+    }
+
+    Backlog backlog(long nowNanos) {
+        Optional<TransportCounter> refusal = isShunned(nowNanos)
+                ? Optional.of(TransportCounter.REFUSED_NO_ROUTE)
+                : Optional.of(TransportCounter.REFUSED_QUEUE_FULL).filter(full -> !mayTake(1, nowNanos));
+        return new Backlog(queue.bytes(), queue.size(), refusal);
+    }
+
     /** Whether a message may go past the queue or has room in it; peers that are down fill no other peer's way. */
     boolean mayTake(long bytes, long nowNanos) {
         if (mayPass() || queue.hasRoom(bytes)) {
@@ -195,9 +212,7 @@ final class Peer {
             searchedNanos = nowNanos;
             dropped(queue.expire(nowNanos), "the requests have timed out");
         }
-        boolean hasRoom = queue.hasRoom(bytes);
-        refused += hasRoom ? 0 : 1;
-        return hasRoom;
+        return queue.hasRoom(bytes);
     }
 
     /**

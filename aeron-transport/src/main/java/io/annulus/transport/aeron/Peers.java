@@ -147,6 +147,15 @@ final class Peers {
         return peer == null ? Peer.Sent.NOTHING : peer.sent();
     }
 
+    void countRefused(Endpoint endpoint, int messages) {
+        Optional.ofNullable(byEndpoint.get(endpoint)).ifPresent(peer -> peer.countRefused(messages));
+    }
+
+    Peer.Backlog backlogOf(Endpoint endpoint, long nowNanos) {
+        Peer peer = byEndpoint.get(endpoint);
+        return peer == null ? Peer.Backlog.NONE : peer.backlog(nowNanos);
+    }
+
     int size() {
         return peers.size();
     }

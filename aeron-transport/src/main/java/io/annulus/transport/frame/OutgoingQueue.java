@@ -47,6 +47,11 @@ public final class OutgoingQueue {
         return bytes;
     }
 
+    /** The number of frames that wait. */
+    public int size() {
+        return frames.size();
+    }
+
     /** Whether no frame waits. */
     public boolean isEmpty() {
         return frames.isEmpty();

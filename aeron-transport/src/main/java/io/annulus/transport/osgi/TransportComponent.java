@@ -22,7 +22,7 @@ import io.annulus.support.osgi.NodePart;
 import io.annulus.support.osgi.Resources;
 import io.annulus.transport.NodeIdentity;
 import io.annulus.transport.TransportConfig;
-import io.annulus.transport.aeron.AeronMessenger;
+import io.annulus.transport.aeron.Transport;
 import io.annulus.transport.aeron.KeyFile;
 import io.annulus.transport.aeron.MemoryMessenger;
 import io.annulus.transport.aeron.NodeKey;
@@ -89,7 +89,7 @@ public final class TransportComponent extends NodePart {
         }
         KeyFile file = KeyComponent.fileOf(values);
         Optional<NodeKey> key = key(file, values);
-        AeronMessenger messenger = start(values, key.map(NodeKey::keyring));
+        Transport messenger = start(values, key.map(NodeKey::keyring));
         resources.onClose(() -> {
             messenger.close();
             LOG.info("Node no longer receives on {}", messenger.local());
@@ -130,14 +130,13 @@ public final class TransportComponent extends NodePart {
         }
     }
 
-    private AeronMessenger start(Values values, Optional<Keyring> keyring) throws IOException {
+    private Transport start(Values values, Optional<Keyring> keyring) throws IOException {
         try {
             TransportConfig config = TransportConfig.of(values);
             NodeIdentity identity =
                     new NodeIdentity(node.node(), storage.identity().storeId(), node.endpoint());
             Endpoint bind = TransportConfig.bindAddress(values, node.endpoint());
-            AeronMessenger started =
-                    AeronMessenger.start(config, identity, bind, keyring, runtime.loop(), runtime.time());
+            Transport started = Transport.start(config, identity, bind, keyring, runtime);
             LOG.info(
                     "Node {} receives on {} for cluster '{}', {}",
                     node.node(),

@@ -11,8 +11,12 @@ import io.annulus.support.config.keys.NodeKeys;
  * @param clockDriftLimitMillis how far another node's timestamp may lie ahead, clocks may differ, and the wall clock may jump,
  *     0 to a day
  * @param isInMemory whether the node has no disk and no network
+ * @param hasNetworkThread whether the transport has a loop of its own
  */
-public record RuntimeConfig(int queueCapacity, int callbackThreads, long clockDriftLimitMillis, boolean isInMemory) {
+public record RuntimeConfig(int queueCapacity, int callbackThreads, long clockDriftLimitMillis, boolean isInMemory, boolean hasNetworkThread) {
+
+    /** With fewer, the further wake-ups cost more than a second thread gains. */
+    private static final int MANY_CORES = 4;
 
     public RuntimeConfig {
         NodeKeys.LOOP_QUEUE_CAPACITY.check(queueCapacity);
@@ -31,6 +35,7 @@ public record RuntimeConfig(int queueCapacity, int callbackThreads, long clockDr
                 values.get(NodeKeys.LOOP_QUEUE_CAPACITY),
                 values.get(NodeKeys.CALLBACK_THREADS),
                 values.get(NodeKeys.CLOCK_DRIFT_LIMIT_MILLIS),
-                values.get(NodeKeys.IN_MEMORY));
+                values.get(NodeKeys.IN_MEMORY),
+                !values.get(NodeKeys.IN_MEMORY) && values.get(NodeKeys.NETWORK_THREAD).orElse(Runtime.getRuntime().availableProcessors() >= MANY_CORES));
     }
 }

@@ -15,6 +15,10 @@ import java.util.List;
 public record PageReply(
         long requestId, ReplicaStatus status, long storeId, long next, boolean more, boolean gap, List<Entry> entries)
         implements Message {
+
+    public PageReply {
+        entries = List.copyOf(entries);
+    }
     @Override
     public Verb verb() {
         return Verb.PAGE_REPLY;

@@ -13,6 +13,11 @@ public interface NodeRuntime {
     /** The loop that owns the protocol state. */
     EventLoop loop();
 
+    /** The loop that runs the transport, and nothing else unless it is {@link #loop()}. Any thread. */
+    default EventLoop networkLoop() {
+        return loop();
+    }
+
     /** The clocks. */
     TimeSource time();
 

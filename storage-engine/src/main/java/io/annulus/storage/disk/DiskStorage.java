@@ -47,7 +47,7 @@ public final class DiskStorage implements AutoCloseable {
         // From here on the log is read, by a thread of its own, while the rest is made ready.
         directory = new DataDirectory(
                 root, log, packing, lock, node, () -> new SecureRandom().nextLong(), new AsideThread());
-        threads = new StorageThreads(config.readThreads(), config.compaction().threads());
+        threads = new StorageThreads(config);
         try {
             BlockCodec codec = new BlockCodec(LZ4Factory.fastestInstance());
             packing.is(codec);

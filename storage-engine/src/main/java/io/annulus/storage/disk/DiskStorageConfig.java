@@ -18,6 +18,7 @@ import java.util.concurrent.TimeUnit;
  * @param flushSeconds after this, and at most twice this, records are written to sorted tables whatever their size
  * @param queues how much may wait
  * @param readThreads threads that read files
+ * @param lookupThreads threads that search memory for a busy event loop; may be 0
  * @param blockCacheBytes bytes of unpacked blocks of sorted tables kept in memory; 0 keeps none
  * @param reserveBytes below so many free bytes on the disk writes are refused
  * @param separateBytes records from this size on go to value files, where merges leave them
@@ -29,12 +30,17 @@ public record DiskStorageConfig(
         int flushSeconds,
         QueueLimits queues,
         int readThreads,
+        int lookupThreads,
         long blockCacheBytes,
         long reserveBytes,
         int separateBytes,
         CompactionConfig compaction) {
 
     private static final int MOST_CORES = 32;
+
+    /** One loop cannot keep more of them busy. */
+    private static final int MOST_LOOKUP_THREADS = 4;
+
     private static final long HEAP_BYTES_PER_CORE = 64 << 20;
 
     public DiskStorageConfig {
@@ -48,6 +54,7 @@ public record DiskStorageConfig(
         StorageKeys.MEMTABLE_BYTES.check(Math.max(memtableBytes, 1 << 10));
         StorageKeys.FLUSH_SECONDS.check(flushSeconds);
         StorageKeys.READ_THREADS.check(readThreads);
+        StorageKeys.LOOKUP_THREADS.check(lookupThreads);
     }
 
     /** The defaults for this JVM's heap. */
@@ -75,6 +82,7 @@ public record DiskStorageConfig(
                         values.get(StorageKeys.QUEUED_WRITES),
                         values.get(StorageKeys.QUEUED_READS)),
                 values.get(StorageKeys.READ_THREADS).orElse(Math.max(2, usableCores)),
+                values.get(StorageKeys.LOOKUP_THREADS).orElse(Math.min(usableCores / 4, MOST_LOOKUP_THREADS)),
                 values.get(StorageKeys.BLOCK_CACHE_BYTES).orElse(MemoryLimit.BLOCK_CACHE.defaultBytes(heapBytes)),
                 values.get(StorageKeys.RESERVE_BYTES),
                 values.get(StorageKeys.SEPARATE_BYTES),
@@ -87,7 +95,7 @@ public record DiskStorageConfig(
     /** The same with other limits of memory and free disk space. */
     public DiskStorageConfig withSpace(long memtable, long blockCache, long reserve) {
         return new DiskStorageConfig(
-                directory, memtable, flushSeconds, queues, readThreads, blockCache, reserve, separateBytes, compaction);
+                directory, memtable, flushSeconds, queues, readThreads, lookupThreads, blockCache, reserve, separateBytes, compaction);
     }
 
     /**

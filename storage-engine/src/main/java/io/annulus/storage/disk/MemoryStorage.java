@@ -48,7 +48,7 @@ public final class MemoryStorage implements AutoCloseable {
 
     private MemoryStorage(DiskStorageConfig config, long limitBytes, NodeId node, NodeRuntime runtime) {
         root = new MemoryDirectory(limitBytes - config.engine().memoryBytes() - config.blockCacheBytes());
-        threads = new StorageThreads(config.readThreads(), config.compaction().threads());
+        threads = new StorageThreads(config);
         CommitLog log = new SegmentFolders(root, new DiscardedSegments(ChronicleSegments.MAX_BATCH_BYTES));
         BlockCodec codec = new BlockCodec(LZ4Factory.safeInstance());
         try {

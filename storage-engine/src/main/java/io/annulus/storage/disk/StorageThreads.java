@@ -1,5 +1,8 @@
 package io.annulus.storage.disk;
 
+import java.util.concurrent.Executor;
+import java.util.stream.Stream;
+import java.util.Optional;
 import io.annulus.internal.task.ClassLoaders;
 import io.annulus.storage.EngineThreads;
 import java.util.List;
@@ -22,19 +25,22 @@ final class StorageThreads {
     private final ExecutorService packing = Executors.newSingleThreadExecutor(named("kv-log-packing"));
     private final ExecutorService reads;
     private final ExecutorService scans;
+    private final Optional<ExecutorService> lookups;
+
     /** In the order in which they end. */
     private final List<ExecutorService> ended;
 
-    /** All threads, with so many for reads and for compaction. */
-    StorageThreads(int readThreads, int compactionThreads) {
+    StorageThreads(DiskStorageConfig config) {
+        int readThreads = config.readThreads();
+        this.lookups = Optional.of(config.lookupThreads()).filter(count -> count > 0).map(count -> pool("kv-store-lookup-", count));
         this.reads = pool("kv-store-read-", readThreads);
         this.scans = pool("kv-store-scan-", Math.max(2, readThreads / 4));
-        this.compaction = pool("kv-store-compaction-", compactionThreads);
-        this.ended = List.of(log, packing, compaction, store, system, scans, reads);
+        this.compaction = pool("kv-store-compaction-", config.compaction().threads());
+        this.ended = Stream.of(Stream.of(log, packing, compaction, store, system, scans), lookups.stream(), Stream.of(reads)).flatMap(pools -> pools).toList();
     }
 
     EngineThreads engineThreads() {
-        return new EngineThreads(log, store, compaction, system, reads, packing, scans, LockSupport::parkNanos);
+        return new EngineThreads(log, store, compaction, system, reads, packing, scans, lookups.map(Executor.class::cast), LockSupport::parkNanos);
     }
 
     /**

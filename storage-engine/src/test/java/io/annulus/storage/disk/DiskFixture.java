@@ -48,6 +48,7 @@ public final class DiskFixture implements EventLoop, AutoCloseable {
                 600,
                 queues,
                 2,
+                1,
                 1 << 20,
                 0,
                 EngineConfig.SEPARATE_BYTES,

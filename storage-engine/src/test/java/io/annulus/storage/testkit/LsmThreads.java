@@ -1,5 +1,6 @@
 package io.annulus.storage.testkit;
 
+import java.util.Optional;
 import io.annulus.simulator.DiskSettings;
 import io.annulus.simulator.SimulatedNode;
 import io.annulus.simulator.SimulatedRandom;
@@ -47,6 +48,6 @@ public final class LsmThreads {
 
     /** Threads whose readers also scan, and compress large records. They never rest. */
     public static EngineThreads of(Executor log, Executor store, Executor compaction, Executor system, Executor reads) {
-        return new EngineThreads(log, store, compaction, system, reads, reads, reads, nanos -> {});
+        return new EngineThreads(log, store, compaction, system, reads, reads, reads, Optional.empty(), nanos -> {});
     }
 }

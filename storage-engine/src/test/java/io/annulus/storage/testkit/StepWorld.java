@@ -66,6 +66,11 @@ public final class StepWorld implements EventLoop {
         }
     }
 
+    /** Removes the task that was given to the loop last, so that a test can run it late. */
+    public Runnable takeNewestTask() {
+        return loop.removeLast();
+    }
+
     /** Runs some task that waits; false when none does. */
     public boolean step() {
         int ready = 0;

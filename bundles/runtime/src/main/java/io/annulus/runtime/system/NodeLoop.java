@@ -57,8 +57,8 @@ public final class NodeLoop implements EventLoop, AutoCloseable {
     private static final Pollable[] NO_POLLABLES = {};
 
     private final TimeSource time;
-    private final Thread thread = Threads.daemon("kv-loop", this::run);
-    private final LoopMonitor monitor = new LoopMonitor(thread);
+    private final Thread thread;
+    private final LoopMonitor monitor;
     private final Queue<Runnable> completions = new MpscUnboundedArrayQueue<>(QUEUE_CHUNK);
     private final Queue<Runnable> outside = new MpscUnboundedArrayQueue<>(QUEUE_CHUNK);
     private final int capacity;
@@ -71,7 +71,7 @@ public final class NodeLoop implements EventLoop, AutoCloseable {
     private final TimerWheel timers;
     private final Budget background;
     private final ReportLimit reports;
-    private final LoopSleep sleep = new LoopSleep(thread);
+    private final LoopSleep sleep;
     private final BooleanSupplier hasWork = this::hasWork;
     private final Consumer<Runnable> timerRunner = this::runTimer;
     private final Queue<Runnable> endOfTurn = new ArrayDeque<>();
@@ -90,6 +90,13 @@ public final class NodeLoop implements EventLoop, AutoCloseable {
      * @param queueCapacity most tasks of outside callers that wait, not counting admitted ones
      */
     public NodeLoop(TimeSource time, int queueCapacity) {
+        this("kv-loop", time, queueCapacity);
+    }
+
+    NodeLoop(String threadName, TimeSource time, int queueCapacity) {
+        thread = Threads.daemon(threadName, this::run);
+        monitor = new LoopMonitor(thread);
+        sleep = new LoopSleep(thread);
         this.time = Objects.requireNonNull(time, "time");
         capacity = queueCapacity;
         places = new Semaphore(queueCapacity);

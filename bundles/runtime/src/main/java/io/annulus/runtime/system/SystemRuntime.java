@@ -1,5 +1,6 @@
 package io.annulus.runtime.system;
 
+import java.util.Optional;
 import io.annulus.api.admin.Problem;
 import io.annulus.runtime.HybridLogicalClock;
 import io.annulus.runtime.RuntimeConfig;
@@ -25,6 +26,7 @@ public final class SystemRuntime implements NodeRuntime, AutoCloseable {
     private final boolean isInMemory;
     private final RandomSource random = new SystemRandom();
     private final NodeLoop loop;
+    private final Optional<NodeLoop> network;
     private final HybridClock clock;
     private final CallbackExecutor callbacks;
     private final Executor administration;
@@ -36,14 +38,20 @@ public final class SystemRuntime implements NodeRuntime, AutoCloseable {
         this.time = time;
         isInMemory = config.isInMemory();
         loop = new NodeLoop(time, config.queueCapacity());
+        network = config.hasNetworkThread() ? Optional.of(new NodeLoop("kv-network", time, 0)) : Optional.empty();
         clock = new HybridLogicalClock(time, config.clockDriftLimitMillis());
         callbacks = new CallbackExecutor(config.callbackThreads(), loop, watchdog::alert);
         administration = callbacks.of("the callers of Topology");
         names = new SystemNames(loop);
-        problems.add(() -> loop.fault().stream()
-                .map(fault -> new Problem(Problem.LOOP, Problem.Impact.NEEDS_RESTART, fault.message()))
-                .toList());
+        reportFaults(loop, Problem.LOOP, "");
+        network.ifPresent(own -> reportFaults(own, Problem.TRANSPORT, "This node cannot send or receive. On its network thread, "));
         problems.add(callbacks::problems);
+    }
+
+    private void reportFaults(NodeLoop watched, String kind, String introduction) {
+        problems.add(() -> watched.fault().stream()
+                .map(fault -> new Problem(kind, Problem.Impact.NEEDS_RESTART, introduction + fault.message()))
+                .toList());
     }
 
     /** Starts a node's loop. */
@@ -56,13 +64,23 @@ public final class SystemRuntime implements NodeRuntime, AutoCloseable {
         RequiredModules.check();
         SystemRuntime runtime = new SystemRuntime(config, time);
         runtime.loop.start();
-        runtime.watchdog.start(List.of(runtime.loop::inspect, runtime.callbacks::inspect));
+        runtime.network.ifPresent(NodeLoop::start);
+        runtime.watchdog.start(List.of(runtime.loop::inspect, runtime::inspectNetwork, runtime.callbacks::inspect));
         return runtime;
     }
 
     @Override
     public EventLoop loop() {
         return loop;
+    }
+
+    @Override
+    public EventLoop networkLoop() {
+        return network.orElse(loop);
+    }
+
+    private boolean inspectNetwork(long elapsedMillis) {
+        return network.isPresent() && network.get().inspect(elapsedMillis);
     }
 
     @Override
@@ -115,6 +133,7 @@ public final class SystemRuntime implements NodeRuntime, AutoCloseable {
     public void close() {
         names.close();
         loop.close();
+        network.ifPresent(NodeLoop::close);
         callbacks.close();
         watchdog.close();
     }

@@ -36,7 +36,7 @@ class SystemRuntimeTest {
     @Test
     void stagesCompleteOnThreadsOfTheirOwnAndNoThreadIsLeft()
             throws ExecutionException, InterruptedException, TimeoutException {
-        SystemRuntime runtime = SystemRuntime.start(new RuntimeConfig(16, 1, 0, false));
+        SystemRuntime runtime = SystemRuntime.start(new RuntimeConfig(16, 1, 0, false, true));
         CompletableFuture<String> name = new CompletableFuture<>();
         runtime.callbacks().execute(() -> {
             throw new IllegalStateException("callback of a test");
@@ -46,7 +46,7 @@ class SystemRuntimeTest {
                         .execute(() -> name.complete(Thread.currentThread().getName())));
 
         assertEquals("kv-callback-1", name.get(30, TimeUnit.SECONDS));
-        assertEquals(List.of("kv-callback-1", "kv-loop", "kv-watchdog"), threads());
+        assertEquals(List.of("kv-callback-1", "kv-loop", "kv-network", "kv-watchdog"), threads());
 
         runtime.close();
         runtime.close();
@@ -56,7 +56,7 @@ class SystemRuntimeTest {
 
     @Test
     void callbacksThatWaitRunBeforeTheEnd() {
-        SystemRuntime runtime = SystemRuntime.start(new RuntimeConfig(16, 1, 0, false));
+        SystemRuntime runtime = SystemRuntime.start(new RuntimeConfig(16, 1, 0, false, true));
         CountDownLatch ran = new CountDownLatch(1_000);
         for (int i = 0; i < 1_000; i++) {
             runtime.callbacks().execute(ran::countDown);

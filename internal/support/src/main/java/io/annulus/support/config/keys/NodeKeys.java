@@ -78,6 +78,13 @@ public final class NodeKeys {
             "2",
             "Initial number of callback threads for each consumer. More are added while callbacks block.");
 
+    public static final Setting<Optional<Boolean>> NETWORK_THREAD = FILE.declare(
+            "network.thread",
+            Types.autoOr(Types.BOOLEAN),
+            "auto",
+            "Whether messages are encoded, encrypted, sent and received on a thread of their own instead of "
+                    + "the event loop. auto is true from 4 cores.");
+
     public static final Setting<Long> CLOCK_DRIFT_LIMIT_MILLIS = FILE.declare(
             "clock.drift.limit.millis",
             Types.longs(Unit.MILLIS, 0, 86_400_000),

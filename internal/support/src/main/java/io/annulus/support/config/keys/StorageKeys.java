@@ -51,8 +51,15 @@ public final class StorageKeys {
             "read.threads",
             Types.autoOr(Types.ints(Unit.COUNT, 1, 64)),
             "auto",
-            "Number of threads that look keys up in SSTables. auto is one for each core, from 2 to 32, "
+            "Number of threads that read SSTables from disk. auto is one for each core, from 2 to 32, "
                     + "and at most one for each 64 MiB of heap.");
+
+    public static final Setting<Optional<Integer>> LOOKUP_THREADS = FILE.declare(
+            "lookup.threads",
+            Types.autoOr(Types.ints(Unit.COUNT, 0, 64)),
+            "auto",
+            "Number of threads that look keys up in memory while the event loop is busy. auto is one for every "
+                    + "4 cores, at most 4, and at most one for each 256 MiB of heap.");
 
     public static final Setting<Optional<Long>> BLOCK_CACHE_BYTES = FILE.declare(
             "block.cache.bytes",
