@@ -87,6 +87,7 @@
     <module>itests/compatibility</module>
     <module>karaf-assembly</module>
     <module>itests/soak-runner</module>
+    <module>itests/races</module>
   </modules>
 
   <properties>

@@ -14,6 +14,7 @@
 
   <properties>
     <annulus.unpublished>true</annulus.unpublished>
+    <annulus.threads>mixed</annulus.threads>
   </properties>
 
   <dependencies>
@@ -52,6 +53,15 @@
         <configuration>
           <!-- Tests only. -->
           <skipIfEmpty>true</skipIfEmpty>
+        </configuration>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <systemPropertyVariables>
+            <annulus.threads>${annulus.threads}</annulus.threads>
+          </systemPropertyVariables>
         </configuration>
       </plugin>
       <plugin>

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.api.admin.Problem;
-import io.annulus.transport.aeron.AeronMessenger;
+import io.annulus.transport.aeron.Transport;
 import java.lang.reflect.Field;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -25,13 +25,13 @@ class DeadTransportTest {
         }
     }
 
-    private static AeronMessenger messengerOf(AnnulusNode node) throws ReflectiveOperationException {
+    private static Transport messengerOf(AnnulusNode node) throws ReflectiveOperationException {
         Field parts = AnnulusNode.class.getDeclaredField("parts");
         parts.setAccessible(true);
         return ((Collection<?>) parts.get(node))
                 .stream()
-                        .filter(AeronMessenger.class::isInstance)
-                        .map(AeronMessenger.class::cast)
+                        .filter(Transport.class::isInstance)
+                        .map(Transport.class::cast)
                         .findFirst()
                         .orElseThrow();
     }

@@ -49,9 +49,13 @@ final class LoneNode {
 
     /** No public call can break the loop, so tests reach for it. */
     static EventLoop loopOf(AnnulusNode node) throws ReflectiveOperationException {
+        return runtimeOf(node).loop();
+    }
+
+    static NodeRuntime runtimeOf(AnnulusNode node) throws ReflectiveOperationException {
         java.lang.reflect.Field field = AnnulusNode.class.getDeclaredField("runtime");
         field.setAccessible(true);
-        return ((NodeRuntime) field.get(node)).loop();
+        return (NodeRuntime) field.get(node);
     }
 
     /** Runs something while the loop is held, so that callbacks are attached before any result is there. */

@@ -98,6 +98,7 @@ class TerminalCommandsTest {
             keyspace-stats
             keyspaces
             latency
+            latency --slowest
             members
             net
             ring

@@ -1,7 +1,7 @@
 package io.annulus.storage;
 
-import java.util.Optional;
 import io.annulus.spi.runtime.Completion;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.LongConsumer;

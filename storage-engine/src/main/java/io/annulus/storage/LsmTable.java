@@ -146,7 +146,9 @@ final class LsmTable implements Table, MemoryReads {
     public void read(Token token, byte[] key, Completion<Optional<byte[]>> completion) {
         DeadKeys dead = deadKeys;
         long cutoffMillis = dead.exactCutoffMillis();
-        TableRead read = new TableRead(this, reads,
+        TableRead read = new TableRead(
+                this,
+                reads,
                 new EntryKey(token, key),
                 cutoffMillis == DeadKeys.NO_CUTOFF
                         ? completion

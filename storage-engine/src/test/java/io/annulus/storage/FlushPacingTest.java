@@ -1,6 +1,5 @@
 package io.annulus.storage;
 
-import java.util.Optional;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.annulus.api.ring.Token;
@@ -14,6 +13,7 @@ import io.annulus.storage.testkit.SetRecords;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Assertions;
@@ -56,8 +56,8 @@ class FlushPacingTest {
     private LsmEngine open() throws IOException {
         Executor quick = node.thread("others", () -> 1);
         Executor store = node.thread("store", () -> FLUSH_DELAY.toNanos() / 2);
-        EngineThreads threads =
-                new EngineThreads(quick, store, quick, quick, quick, quick, quick, Optional.empty(), nanos -> restedNanos += nanos);
+        EngineThreads threads = new EngineThreads(
+                quick, store, quick, quick, quick, quick, quick, Optional.empty(), nanos -> restedNanos += nanos);
         LsmEngine engine = PipelineFixture.open(
                 new SimulatedFiles(world.random().fork("files")),
                 node.loop(),

@@ -165,7 +165,8 @@ final class LookupBatchesTest {
         table.read(
                 Token.of(key(key)),
                 key(key),
-                Completion.of(record -> found.accept(record.map(SetRecords::numbers).orElse(Set.of())), Assertions::fail));
+                Completion.of(
+                        record -> found.accept(record.map(SetRecords::numbers).orElse(Set.of())), Assertions::fail));
     }
 
     private void settle() {

@@ -1,12 +1,11 @@
 package io.annulus.transport.aeron;
 
-import io.annulus.spi.runtime.EventLoop;
-import java.util.Optional;
 import io.annulus.api.cluster.Endpoint;
 import io.annulus.spi.message.Message;
 import io.annulus.spi.message.Verb;
 import io.annulus.spi.region.MessageFormat;
 import io.annulus.spi.runtime.Cancellable;
+import io.annulus.spi.runtime.EventLoop;
 import io.annulus.spi.runtime.MessageHandler;
 import io.annulus.spi.runtime.Messenger;
 import io.annulus.spi.runtime.Network;
@@ -20,13 +19,15 @@ import io.annulus.transport.codec.MessageSize;
 import io.annulus.transport.codec.SbeFormat;
 import java.util.ArrayDeque;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 
 /**
  * What a messenger does without a network: it keeps the handlers, and delivers the node's messages to itself. Those skip the wire, and wait for a
  * later turn of the loop like all others. Their queue belongs to the loop.
  */
-abstract sealed class AbstractMessenger implements Messenger, Network permits AeronMessenger, MemoryMessenger, ThreadedMessenger {
+abstract sealed class AbstractMessenger implements Messenger, Network
+        permits AeronMessenger, MemoryMessenger, ThreadedMessenger {
 
     final TransportConfig config;
     final TimeSource time;

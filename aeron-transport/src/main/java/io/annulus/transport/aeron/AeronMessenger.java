@@ -169,7 +169,10 @@ public final class AeronMessenger extends AbstractMessenger implements Transport
             @Override
             public void transmit(Endpoint to, Message message, long bytes, long acceptedNanos) {
                 boolean isLate = time.nanos() - acceptedNanos > TimeUnit.MILLISECONDS.toNanos(config.queueMillis());
-                isAccepted(isLate ? Optional.of(TransportCounter.DROPPED_UNREACHABLE) : trySend(to, message, bytes, acceptedNanos));
+                isAccepted(
+                        isLate
+                                ? Optional.of(TransportCounter.DROPPED_UNREACHABLE)
+                                : trySend(to, message, bytes, acceptedNanos));
             }
 
             @Override

@@ -1,14 +1,14 @@
 package io.annulus.transport.aeron;
 
-import io.annulus.transport.frame.Frame;
-import io.annulus.transport.TrafficClass;
 import io.annulus.spi.message.Message;
 import io.annulus.spi.message.Verb;
 import io.annulus.spi.runtime.Cancellable;
 import io.annulus.spi.runtime.MessageHandler;
 import io.annulus.spi.runtime.Sender;
+import io.annulus.transport.TrafficClass;
 import io.annulus.transport.TransportCounter;
 import io.annulus.transport.TransportStats;
+import io.annulus.transport.frame.Frame;
 import java.util.EnumSet;
 import java.util.Objects;
 import java.util.Set;

@@ -1,6 +1,5 @@
 package io.annulus.transport.aeron;
 
-import java.util.Optional;
 import io.annulus.api.cluster.Endpoint;
 import io.annulus.api.net.PeerTraffic;
 import io.annulus.spi.message.Message;
@@ -12,6 +11,7 @@ import io.annulus.transport.TransportCounter;
 import io.annulus.transport.codec.MessageSize;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** The messenger of a node in memory. It delivers the node's messages to itself, within the limits of {@link AeronMessenger}, and reaches no peer. */
 public final class MemoryMessenger extends AbstractMessenger {

@@ -1,6 +1,5 @@
 package io.annulus.transport.aeron;
 
-import java.util.Optional;
 import io.aeron.Aeron;
 import io.aeron.ExclusivePublication;
 import io.aeron.Publication;
@@ -15,6 +14,7 @@ import io.annulus.transport.TransportStats;
 import io.annulus.transport.frame.FrameWriter;
 import io.annulus.transport.frame.Outgoing;
 import io.annulus.transport.frame.OutgoingQueue;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.agrona.DirectBuffer;

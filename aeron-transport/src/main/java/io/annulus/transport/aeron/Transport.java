@@ -24,7 +24,11 @@ public interface Transport extends Messenger, Network, AutoCloseable {
      * @throws IOException if the port or Aeron's directory is unavailable
      */
     static Transport start(
-            TransportConfig config, NodeIdentity identity, Endpoint bind, Optional<Keyring> keyring, NodeRuntime runtime)
+            TransportConfig config,
+            NodeIdentity identity,
+            Endpoint bind,
+            Optional<Keyring> keyring,
+            NodeRuntime runtime)
             throws IOException {
         return runtime.networkLoop() == runtime.loop()
                 ? AeronMessenger.start(config, identity, bind, keyring, runtime.loop(), runtime.time())

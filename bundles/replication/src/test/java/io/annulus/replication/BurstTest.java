@@ -1,6 +1,5 @@
 package io.annulus.replication;
 
-import io.annulus.api.feed.Subscription;
 import static io.annulus.replication.Cluster.bytes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -18,6 +17,7 @@ import io.annulus.api.StoreClosedException;
 import io.annulus.api.WriteOptions;
 import io.annulus.api.WriteResult;
 import io.annulus.api.bulk.Cursor;
+import io.annulus.api.feed.Subscription;
 import io.annulus.internal.task.QueuedCall;
 import io.annulus.replication.node.load.LoadConfig;
 import io.annulus.simulator.DiskSettings;

@@ -13,7 +13,12 @@ import io.annulus.support.config.keys.NodeKeys;
  * @param isInMemory whether the node has no disk and no network
  * @param hasNetworkThread whether the transport has a loop of its own
  */
-public record RuntimeConfig(int queueCapacity, int callbackThreads, long clockDriftLimitMillis, boolean isInMemory, boolean hasNetworkThread) {
+public record RuntimeConfig(
+        int queueCapacity,
+        int callbackThreads,
+        long clockDriftLimitMillis,
+        boolean isInMemory,
+        boolean hasNetworkThread) {
 
     /** With fewer, the further wake-ups cost more than a second thread gains. */
     private static final int MANY_CORES = 4;
@@ -36,6 +41,8 @@ public record RuntimeConfig(int queueCapacity, int callbackThreads, long clockDr
                 values.get(NodeKeys.CALLBACK_THREADS),
                 values.get(NodeKeys.CLOCK_DRIFT_LIMIT_MILLIS),
                 values.get(NodeKeys.IN_MEMORY),
-                !values.get(NodeKeys.IN_MEMORY) && values.get(NodeKeys.NETWORK_THREAD).orElse(Runtime.getRuntime().availableProcessors() >= MANY_CORES));
+                !values.get(NodeKeys.IN_MEMORY)
+                        && values.get(NodeKeys.NETWORK_THREAD)
+                                .orElse(Runtime.getRuntime().availableProcessors() >= MANY_CORES));
     }
 }

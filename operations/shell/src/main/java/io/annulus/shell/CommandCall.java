@@ -28,7 +28,7 @@ public record CommandCall(String command, Map<String, String> parameters) {
             jobs:
             keyspace-stats: keyspace
             keyspaces:
-            latency:
+            latency: --slowest
             members: --from
             net: --counters
             regions: --catch-up

@@ -19,6 +19,7 @@ public record PageReply(
     public PageReply {
         entries = List.copyOf(entries);
     }
+
     @Override
     public Verb verb() {
         return Verb.PAGE_REPLY;

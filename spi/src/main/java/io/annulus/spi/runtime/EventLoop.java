@@ -2,6 +2,7 @@ package io.annulus.spi.runtime;
 
 import io.annulus.spi.health.LoopFault;
 import io.annulus.spi.loop.Budget;
+import io.annulus.spi.loop.Delays;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.osgi.annotation.versioning.ProviderType;
@@ -57,6 +58,11 @@ public interface EventLoop {
     /** What background work may take from the clients; a loop without a budget of its own sets no limit. Use the result on the loop only. */
     default Budget background() {
         return new Budget(() -> 0);
+    }
+
+    /** Where the node's parts report what delays requests. Any thread. */
+    default Delays delays() {
+        return Delays.NONE;
     }
 
     /** As {@link #execute}, for the next short slice of a background job. Clients' requests run between any two such slices. */

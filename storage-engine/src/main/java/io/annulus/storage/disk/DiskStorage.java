@@ -52,7 +52,14 @@ public final class DiskStorage implements AutoCloseable {
             BlockCodec codec = new BlockCodec(LZ4Factory.fastestInstance());
             packing.is(codec);
             engine = directory.open(new EngineParts(
-                    root, log, codec, loop, threads.engineThreads(), config.engine(), new LoggedEvents(), clock));
+                    root,
+                    log,
+                    codec,
+                    loop,
+                    threads.engineThreads(loop.delays()),
+                    config.engine(),
+                    new LoggedEvents(),
+                    clock));
             engine.measureBy(manifest -> DirectoryUsage.of(Path.of(root.path()), manifest, segments));
             LoggedEvents.opened(node, directory);
             LoggedEvents.ignored(directory, strays.foreignEntries());

@@ -95,7 +95,16 @@ public record DiskStorageConfig(
     /** The same with other limits of memory and free disk space. */
     public DiskStorageConfig withSpace(long memtable, long blockCache, long reserve) {
         return new DiskStorageConfig(
-                directory, memtable, flushSeconds, queues, readThreads, lookupThreads, blockCache, reserve, separateBytes, compaction);
+                directory,
+                memtable,
+                flushSeconds,
+                queues,
+                readThreads,
+                lookupThreads,
+                blockCache,
+                reserve,
+                separateBytes,
+                compaction);
     }
 
     /**

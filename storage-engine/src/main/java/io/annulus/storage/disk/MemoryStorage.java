@@ -58,7 +58,7 @@ public final class MemoryStorage implements AutoCloseable {
                             log,
                             codec,
                             runtime.loop(),
-                            threads.engineThreads(),
+                            threads.engineThreads(runtime.loop().delays()),
                             config.engine(),
                             new LoggedEvents(),
                             clock));

@@ -1,17 +1,18 @@
 package io.annulus.storage.disk;
 
-import java.util.concurrent.Executor;
-import java.util.stream.Stream;
-import java.util.Optional;
 import io.annulus.internal.task.ClassLoaders;
+import io.annulus.spi.loop.Delays;
 import io.annulus.storage.EngineThreads;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 
 /** The threads of an engine. Their queues are bounded by what the engine admits. */
 final class StorageThreads {
@@ -32,15 +33,30 @@ final class StorageThreads {
 
     StorageThreads(DiskStorageConfig config) {
         int readThreads = config.readThreads();
-        this.lookups = Optional.of(config.lookupThreads()).filter(count -> count > 0).map(count -> pool("kv-store-lookup-", count));
+        this.lookups = Optional.of(config.lookupThreads())
+                .filter(count -> count > 0)
+                .map(count -> pool("kv-store-lookup-", count));
         this.reads = pool("kv-store-read-", readThreads);
         this.scans = pool("kv-store-scan-", Math.max(2, readThreads / 4));
         this.compaction = pool("kv-store-compaction-", config.compaction().threads());
-        this.ended = Stream.of(Stream.of(log, packing, compaction, store, system, scans), lookups.stream(), Stream.of(reads)).flatMap(pools -> pools).toList();
+        this.ended = Stream.of(
+                        Stream.of(log, packing, compaction, store, system, scans), lookups.stream(), Stream.of(reads))
+                .flatMap(pools -> pools)
+                .toList();
     }
 
-    EngineThreads engineThreads() {
-        return new EngineThreads(log, store, compaction, system, reads, packing, scans, lookups.map(Executor.class::cast), LockSupport::parkNanos);
+    EngineThreads engineThreads(Delays delays) {
+        DiskDelays timed = new DiskDelays(delays);
+        return new EngineThreads(
+                timed.ofLog(log),
+                timed.ofBackground(store),
+                timed.ofBackground(compaction),
+                system,
+                timed.ofReads(reads),
+                packing,
+                scans,
+                lookups.map(Executor.class::cast),
+                LockSupport::parkNanos);
     }
 
     /**

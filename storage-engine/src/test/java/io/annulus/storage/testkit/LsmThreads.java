@@ -1,12 +1,12 @@
 package io.annulus.storage.testkit;
 
-import java.util.Optional;
 import io.annulus.simulator.DiskSettings;
 import io.annulus.simulator.SimulatedNode;
 import io.annulus.simulator.SimulatedRandom;
 import io.annulus.simulator.SimulatedThread;
 import io.annulus.storage.EngineThreads;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;

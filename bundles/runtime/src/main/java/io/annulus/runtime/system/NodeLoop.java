@@ -4,6 +4,8 @@ import io.annulus.runtime.ReportLimit;
 import io.annulus.runtime.TimerWheel;
 import io.annulus.spi.health.LoopFault;
 import io.annulus.spi.loop.Budget;
+import io.annulus.spi.loop.Delays;
+import io.annulus.spi.loop.Wait;
 import io.annulus.spi.runtime.Cancellable;
 import io.annulus.spi.runtime.EventLoop;
 import io.annulus.spi.runtime.Pollable;
@@ -70,6 +72,7 @@ public final class NodeLoop implements EventLoop, AutoCloseable {
     private final LongAdder refused = new LongAdder();
     private final TimerWheel timers;
     private final Budget background;
+    private final Delays delays;
     private final ReportLimit reports;
     private final LoopSleep sleep;
     private final BooleanSupplier hasWork = this::hasWork;
@@ -90,10 +93,11 @@ public final class NodeLoop implements EventLoop, AutoCloseable {
      * @param queueCapacity most tasks of outside callers that wait, not counting admitted ones
      */
     public NodeLoop(TimeSource time, int queueCapacity) {
-        this("kv-loop", time, queueCapacity);
+        this("kv-loop", time, queueCapacity, Delays.NONE);
     }
 
-    NodeLoop(String threadName, TimeSource time, int queueCapacity) {
+    NodeLoop(String threadName, TimeSource time, int queueCapacity, Delays delays) {
+        this.delays = delays;
         thread = Threads.daemon(threadName, this::run);
         monitor = new LoopMonitor(thread);
         sleep = new LoopSleep(thread);
@@ -114,6 +118,11 @@ public final class NodeLoop implements EventLoop, AutoCloseable {
     @Override
     public Budget background() {
         return background;
+    }
+
+    @Override
+    public Delays delays() {
+        return delays;
     }
 
     @Override
@@ -266,6 +275,7 @@ public final class NodeLoop implements EventLoop, AutoCloseable {
 
     /** Returns the work done by the pollables. They run last, so they have seen the effects of this turn's tasks. */
     private int turn() {
+        long beginNanos = delays.nanos();
         monitor.step();
         drain(slices, 1);
         drain(completions, BATCH);
@@ -278,6 +288,7 @@ public final class NodeLoop implements EventLoop, AutoCloseable {
             work += poll(pollable);
         }
         endTurn();
+        delays.workEnded(Wait.LOOP, beginNanos);
         return work;
     }
 

@@ -1,9 +1,9 @@
 package io.annulus.runtime.system;
 
-import java.util.Optional;
 import io.annulus.api.admin.Problem;
 import io.annulus.runtime.HybridLogicalClock;
 import io.annulus.runtime.RuntimeConfig;
+import io.annulus.runtime.SlowRequests;
 import io.annulus.spi.health.Callbacks;
 import io.annulus.spi.health.ProblemBoard;
 import io.annulus.spi.runtime.EventLoop;
@@ -14,6 +14,7 @@ import io.annulus.spi.runtime.RandomSource;
 import io.annulus.spi.runtime.Stage;
 import io.annulus.spi.runtime.TimeSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 
 /**
@@ -25,6 +26,7 @@ public final class SystemRuntime implements NodeRuntime, AutoCloseable {
     private final TimeSource time;
     private final boolean isInMemory;
     private final RandomSource random = new SystemRandom();
+    private final SlowRequests slowRequests;
     private final NodeLoop loop;
     private final Optional<NodeLoop> network;
     private final HybridClock clock;
@@ -37,14 +39,23 @@ public final class SystemRuntime implements NodeRuntime, AutoCloseable {
     private SystemRuntime(RuntimeConfig config, TimeSource time) {
         this.time = time;
         isInMemory = config.isInMemory();
-        loop = new NodeLoop(time, config.queueCapacity());
-        network = config.hasNetworkThread() ? Optional.of(new NodeLoop("kv-network", time, 0)) : Optional.empty();
+        HostDelays host = new HostDelays();
+        slowRequests = new SlowRequests(time, host.totals());
+        loop = new NodeLoop("kv-loop", time, config.queueCapacity(), slowRequests);
+        network = config.hasNetworkThread()
+                ? Optional.of(new NodeLoop("kv-network", time, 0, slowRequests))
+                : Optional.empty();
+        if (!isInMemory) {
+            loop.execute(host::followThisThread);
+            network.ifPresent(own -> own.execute(host::followThisThread));
+        }
         clock = new HybridLogicalClock(time, config.clockDriftLimitMillis());
         callbacks = new CallbackExecutor(config.callbackThreads(), loop, watchdog::alert);
         administration = callbacks.of("the callers of Topology");
         names = new SystemNames(loop);
         reportFaults(loop, Problem.LOOP, "");
-        network.ifPresent(own -> reportFaults(own, Problem.TRANSPORT, "This node cannot send or receive. On its network thread, "));
+        network.ifPresent(own ->
+                reportFaults(own, Problem.TRANSPORT, "This node cannot send or receive. On its network thread, "));
         problems.add(callbacks::problems);
     }
 
@@ -65,7 +76,11 @@ public final class SystemRuntime implements NodeRuntime, AutoCloseable {
         SystemRuntime runtime = new SystemRuntime(config, time);
         runtime.loop.start();
         runtime.network.ifPresent(NodeLoop::start);
-        runtime.watchdog.start(List.of(runtime.loop::inspect, runtime::inspectNetwork, runtime.callbacks::inspect));
+        runtime.watchdog.start(List.of(
+                runtime.loop::inspect,
+                runtime::inspectNetwork,
+                runtime.callbacks::inspect,
+                runtime::explainSlowRequests));
         return runtime;
     }
 
@@ -77,6 +92,11 @@ public final class SystemRuntime implements NodeRuntime, AutoCloseable {
     @Override
     public EventLoop networkLoop() {
         return network.orElse(loop);
+    }
+
+    private boolean explainSlowRequests(long elapsedMillis) {
+        slowRequests.update();
+        return false;
     }
 
     private boolean inspectNetwork(long elapsedMillis) {

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.apache.karaf.shell.api.action.Command;
+import org.apache.karaf.shell.api.action.Option;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 
 /** {@code kv:latency}. */
@@ -28,8 +29,23 @@ public final class LatencyCommand extends ListAction {
 
     private static final double MICROS_OF_MILLI = 1_000;
 
+    @Option(
+            name = "--slowest",
+            description =
+                    "List the 20 slowest requests of the last 5 to 10 minutes instead, with what each waited for.")
+    boolean slowest;
+
     @Override
     protected void run(Node node, PrintStream out) throws Exception {
+        if (slowest) {
+            printList(
+                    out,
+                    node.loop().delays().slowest(),
+                    SlowRequestRows::fields,
+                    SlowRequestRows.COLUMNS,
+                    SlowRequestRows::row);
+            return;
+        }
         List<OperationFigures> all = node.annulus().operations();
         printList(out, all, LatencyCommand::fields, COLUMNS, LatencyCommand::row);
     }

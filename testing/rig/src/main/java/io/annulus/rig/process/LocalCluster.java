@@ -98,7 +98,7 @@ public final class LocalCluster implements AutoCloseable {
 
     /** Adds a node without starting it. It owns no data until it is joined to the ring. */
     public LocalNode add() {
-        LocalNode node = new LocalNode(this, "node" + nodes.size());
+        LocalNode node = new LocalNode(this, nodes.size());
         nodes.add(node);
         return node;
     }

@@ -18,6 +18,7 @@ public final class LocalNode {
 
     private final LocalCluster cluster;
     private final String name;
+    private final List<String> threads;
     private final int port = Ports.free();
     private final List<String> settings = new ArrayList<>();
     private final List<String> options = new ArrayList<>();
@@ -30,9 +31,10 @@ public final class LocalNode {
     private int spawns;
     private boolean needsChild;
 
-    LocalNode(LocalCluster cluster, String name) {
+    LocalNode(LocalCluster cluster, int number) {
         this.cluster = cluster;
-        this.name = name;
+        this.name = "node" + number;
+        this.threads = NodeThreads.settingsOf(number);
         this.directory = cluster.directory().resolve(name);
     }
 
@@ -101,6 +103,7 @@ public final class LocalNode {
         if (advertisedPort != port) {
             all.add("annulus.transport/bind.address=" + host + ":" + port);
         }
+        all.addAll(threads);
         all.addAll(cluster.settings());
         all.addAll(settings);
         return all;

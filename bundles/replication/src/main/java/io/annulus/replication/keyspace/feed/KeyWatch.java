@@ -1,7 +1,5 @@
 package io.annulus.replication.keyspace.feed;
 
-import java.util.concurrent.CancellationException;
-import java.util.concurrent.CompletableFuture;
 import io.annulus.api.ReadResult;
 import io.annulus.api.Receipt;
 import io.annulus.api.cluster.NodeId;
@@ -23,6 +21,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;

@@ -174,12 +174,22 @@ public record Caller(
 
     /** Reads a page of an iteration, once the consumer has room for a full one. */
     public <T> StoreStage<T> readPage(int timeoutMillis, Body<T> body) {
-        return submit(new Asked(settings().name(), Operation.GET, Optional.empty(), Asked.Scope.PAGE), 0, timeoutMillis, newStage(), body);
+        return submit(
+                new Asked(settings().name(), Operation.GET, Optional.empty(), Asked.Scope.PAGE),
+                0,
+                timeoutMillis,
+                newStage(),
+                body);
     }
 
     /** As {@link #run}, with a stage that the operation knows. */
     public <T> StoreStage<T> run(Operation kind, long bytes, int timeoutMillis, StoreStage<T> stage, Body<T> body) {
-        return submit(new Asked(settings().name(), kind, Optional.empty(), Asked.Scope.STEPS), bytes, timeoutMillis, stage, body);
+        return submit(
+                new Asked(settings().name(), kind, Optional.empty(), Asked.Scope.STEPS),
+                bytes,
+                timeoutMillis,
+                stage,
+                body);
     }
 
     private <T> StoreStage<T> submit(Asked asked, long bytes, int timeoutMillis, StoreStage<T> stage, Body<T> body) {

@@ -68,8 +68,8 @@ public record OperationSteps(NodeContext node, Operations operations) {
             if (kind == Operation.GET) {
                 start();
             } else {
-                turn = Optional.of(
-                        new WindowTurn(node, caller.access().window(), bytes, timeoutMillis * 1_000_000L, own -> start()));
+                turn = Optional.of(new WindowTurn(
+                        node, caller.access().window(), bytes, timeoutMillis * 1_000_000L, own -> start()));
                 turn.get().take(beginNanos + timeoutMillis * 500_000L);
             }
         }

@@ -219,7 +219,8 @@ public final class Operations {
             }
             access.begin(this);
             number = arrived++;
-            place = Optional.of(new WindowTurn(node, access.running(asked.onlyReads()), 0, timeoutNanos(), own -> pace()));
+            place = Optional.of(
+                    new WindowTurn(node, access.running(asked.onlyReads()), 0, timeoutNanos(), own -> pace()));
             place.get().take(patienceNanos());
         }
 
@@ -362,6 +363,11 @@ public final class Operations {
             turn.ifPresent(own -> own.end(isStarted));
             place.ifPresent(own -> own.end(isStarted));
             access.leave(bytes);
+            if (!asked.compound()) {
+                long now = node.now();
+                long waitedNanos = isStarted ? queuedNanos : now - beginNanos;
+                node.loop().delays().requestEnded(asked.keyspace(), asked.operation(), beginNanos, waitedNanos, now);
+            }
         }
 
         /** Its error would blame the owners. */

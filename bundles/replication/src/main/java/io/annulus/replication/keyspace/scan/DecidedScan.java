@@ -1,6 +1,5 @@
 package io.annulus.replication.keyspace.scan;
 
-import io.annulus.replication.node.load.LargeReads;
 import io.annulus.api.bulk.Chunk;
 import io.annulus.api.bulk.Cursor;
 import io.annulus.api.ring.Token;
@@ -12,6 +11,7 @@ import io.annulus.replication.keyspace.scan.PageScan.Scanned;
 import io.annulus.replication.node.context.Failures;
 import io.annulus.replication.node.context.KeyspaceState;
 import io.annulus.replication.node.context.NodeContext;
+import io.annulus.replication.node.load.LargeReads;
 import io.annulus.spi.runtime.Completion;
 import io.annulus.spi.version.RecordFormat;
 import io.annulus.support.loop.Steps;

@@ -1,6 +1,5 @@
 package io.annulus.replication.keyspace.scan;
 
-import io.annulus.replication.node.load.LargeReads;
 import io.annulus.api.AnnulusException;
 import io.annulus.api.GuaranteeNotMetException;
 import io.annulus.api.ReadOptions;
@@ -17,6 +16,7 @@ import io.annulus.replication.node.context.InFlightOperation;
 import io.annulus.replication.node.context.KeyspaceState;
 import io.annulus.replication.node.context.NodeContext;
 import io.annulus.replication.node.context.Placement;
+import io.annulus.replication.node.load.LargeReads;
 import io.annulus.replication.quorum.ReadQuorum;
 import io.annulus.replication.quorum.Verdict;
 import io.annulus.replication.quorum.read.GetCommand;

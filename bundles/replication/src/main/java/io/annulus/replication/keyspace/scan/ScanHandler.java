@@ -34,7 +34,6 @@ import java.util.stream.IntStream;
 /** Answers a request for a page or the hash of an arc. A corrupt range or a replica that is not admitted gives no answer, never an empty one. Owned by the event loop. */
 public final class ScanHandler {
 
-
     private static final int MOST_READING = 32;
     private static final long MOST_WAIT_NANOS = 200_000_000;
 

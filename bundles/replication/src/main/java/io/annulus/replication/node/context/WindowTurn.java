@@ -1,9 +1,9 @@
 package io.annulus.replication.node.context;
 
-import java.util.function.Consumer;
 import io.annulus.replication.node.load.Window;
 import io.annulus.spi.runtime.Cancellable;
 import io.annulus.support.loop.MachineState;
+import java.util.function.Consumer;
 
 /** The place of one operation in a {@link Window}, from the wait to its end. Owned by the event loop. */
 public final class WindowTurn extends InFlightOperation {
