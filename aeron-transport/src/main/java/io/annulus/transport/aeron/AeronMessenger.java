@@ -168,11 +168,15 @@ public final class AeronMessenger extends AbstractMessenger implements Transport
         return new Departures.Queues() {
             @Override
             public void transmit(Endpoint to, Message message, long bytes, long acceptedNanos) {
-                boolean isLate = time.nanos() - acceptedNanos > TimeUnit.MILLISECONDS.toNanos(config.queueMillis());
-                isAccepted(
-                        isLate
-                                ? Optional.of(TransportCounter.DROPPED_UNREACHABLE)
-                                : trySend(to, message, bytes, acceptedNanos));
+                long now = time.nanos();
+                try {
+                    isAccepted(
+                            now - expiryOf(message, acceptedNanos) > 0
+                                    ? Optional.of(TransportCounter.DROPPED_UNREACHABLE)
+                                    : trySend(to, message, bytes, acceptedNanos, now));
+                } catch (RuntimeException e) {
+                    onAeronError(e);
+                }
             }
 
             @Override
@@ -275,11 +279,18 @@ public final class AeronMessenger extends AbstractMessenger implements Transport
     @Override
     public boolean send(Endpoint to, Message message) {
         Objects.requireNonNull(to, "to");
-        return isAccepted(trySend(to, message, MessageSize.estimate(message), time.nanos()));
+        long now = time.nanos();
+        return isAccepted(trySend(to, message, MessageSize.estimate(message), now, now));
     }
 
-    /** Returns why the message was not sent. Its time in the queue counts from {@code now}. */
-    private Optional<TransportCounter> trySend(Endpoint to, Message message, long size, long now) {
+    private long expiryOf(Message message, long acceptedNanos) {
+        return acceptedNanos
+                + TimeUnit.MILLISECONDS.toNanos(
+                        Math.min(config.queueMillis(), message.left().millis()));
+    }
+
+    /** Returns why the message was not sent. */
+    private Optional<TransportCounter> trySend(Endpoint to, Message message, long size, long acceptedNanos, long now) {
         if (!turn.tryLock()) {
             return Optional.of(TransportCounter.REFUSED_CLOSED);
         }
@@ -294,13 +305,14 @@ public final class AeronMessenger extends AbstractMessenger implements Transport
             if (to.equals(local())) {
                 return offerToSelf(message) ? Optional.empty() : Optional.of(TransportCounter.REFUSED_QUEUE_FULL);
             }
-            return sendToPeer(to, message, size, now);
+            return sendToPeer(to, message, size, expiryOf(message, acceptedNanos), now);
         } finally {
             turn.unlock();
         }
     }
 
-    private Optional<TransportCounter> sendToPeer(Endpoint to, Message message, long size, long now) {
+    private Optional<TransportCounter> sendToPeer(
+            Endpoint to, Message message, long size, long expiresNanos, long now) {
         TrafficClass traffic = TrafficClass.of(message, size);
         Lane lane = lanes.get(traffic.ordinal());
         Optional<Peer> peer = lane.peers.at(to, now);
@@ -321,8 +333,7 @@ public final class AeronMessenger extends AbstractMessenger implements Transport
         if (length > config.lengths().messageBytes()) {
             return Optional.of(TransportCounter.REFUSED_TOO_LARGE);
         }
-        int millis = Math.min(config.queueMillis(), message.left().millis());
-        boolean taken = peer.get().send(outgoing, length, now + TimeUnit.MILLISECONDS.toNanos(millis), now);
+        boolean taken = peer.get().send(outgoing, length, expiresNanos, now);
         if (outgoing.capacity() > KEPT_SCRATCH_BYTES) {
             outgoing = new ExpandableArrayBuffer(SCRATCH_BYTES);
         }

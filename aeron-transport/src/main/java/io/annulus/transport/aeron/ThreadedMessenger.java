@@ -3,7 +3,9 @@ package io.annulus.transport.aeron;
 import io.annulus.api.admin.Problem;
 import io.annulus.api.cluster.Endpoint;
 import io.annulus.api.net.PeerTraffic;
+import io.annulus.spi.loop.BlockingPollable;
 import io.annulus.spi.message.Message;
+import io.annulus.spi.runtime.Cancellable;
 import io.annulus.spi.runtime.EventLoop;
 import io.annulus.spi.runtime.Stage;
 import io.annulus.transport.TrafficClass;
@@ -16,6 +18,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -27,12 +31,16 @@ final class ThreadedMessenger extends AbstractMessenger implements Transport {
     private static final long SAMPLE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final long LAST_MESSAGES_MILLIS = 1_000;
 
+    /** A loop polls after every task. */
+    private static final Runnable WAKE_UP = () -> {};
+
     /** The statistics that only the network thread may collect. */
     private record Sample(List<PeerTraffic> peers, List<Stage> stages, Map<String, Long> figures, long nanos) {}
 
     private final AeronMessenger aeron;
     private final EventLoop loop;
     private final EventLoop network;
+    private final Cancellable polling;
 
     // By the number of their traffic class.
     private final List<Departures> departures;
@@ -57,10 +65,11 @@ final class ThreadedMessenger extends AbstractMessenger implements Transport {
                 .map(traffic -> new Departures(traffic, config, network::execute, aeron.queues()))
                 .toList();
         arrivals = Stream.of(TrafficClass.values())
-                .map(traffic -> new Arrivals(loop::execute, this::deliver, () -> network.execute(() -> {})))
+                .map(traffic -> new Arrivals(traffic.mostTurnMessages(), () -> network.execute(WAKE_UP)))
                 .toList();
         sample(time.nanos());
-        aeron.runOn(network, new Handover());
+        polling = loop.addPollable(new LoopSide());
+        aeron.runOn(network, new NetworkSide());
     }
 
     @Override
@@ -79,11 +88,7 @@ final class ThreadedMessenger extends AbstractMessenger implements Transport {
         if (to.equals(local())) {
             return sendToSelf(message, loop);
         }
-        if (!isFlushDue) {
-            // The tasks that are ready now add their messages to the same batch.
-            isFlushDue = true;
-            loop.execute(this::flush);
-        }
+        isFlushDue = true;
         return departures.get(TrafficClass.of(message, bytes).ordinal()).offer(to, message, bytes, time.nanos());
     }
 
@@ -176,11 +181,45 @@ final class ThreadedMessenger extends AbstractMessenger implements Transport {
             sent.completeOnTimeout(false, LAST_MESSAGES_MILLIS, TimeUnit.MILLISECONDS)
                     .join();
         }
+        polling.cancel();
         aeron.close();
     }
 
-    /** The network thread's side. */
-    private final class Handover implements Inbox {
+    /** Exchanges the messages at the end of each turn of the event loop, control messages first. */
+    private final class LoopSide implements BlockingPollable {
+
+        private final Consumer<Frame> handler = ThreadedMessenger.this::deliver;
+
+        /** The event loop's, once it has polled. Read by the threads that wake it. */
+        private volatile Thread thread;
+
+        @Override
+        public int poll() {
+            if (thread == null) {
+                thread = Thread.currentThread();
+            }
+            int delivered = 0;
+            for (Arrivals each : arrivals) {
+                delivered += each.deliver(handler);
+            }
+            flush();
+            return delivered;
+        }
+
+        @Override
+        public void await(long timeoutNanos) {
+            if (!isFlushDue && arrivals.stream().allMatch(Arrivals::isEmpty)) {
+                LockSupport.parkNanos(this, timeoutNanos);
+            }
+        }
+
+        @Override
+        public void wakeUp() {
+            LockSupport.unpark(thread);
+        }
+    }
+
+    private final class NetworkSide implements Inbox {
 
         @Override
         public boolean hasRoom(TrafficClass traffic) {
@@ -194,7 +233,13 @@ final class ThreadedMessenger extends AbstractMessenger implements Transport {
 
         @Override
         public void turnEnded(long nowNanos) {
-            arrivals.forEach(Arrivals::flush);
+            boolean hasArrivals = false;
+            for (Arrivals each : arrivals) {
+                hasArrivals |= each.flush();
+            }
+            if (hasArrivals) {
+                loop.execute(WAKE_UP);
+            }
             departures.forEach(each -> each.settle(nowNanos));
             if (nowNanos - sample.nanos() >= SAMPLE_NANOS) {
                 sample(nowNanos);

@@ -5,14 +5,15 @@ import java.util.Optional;
 
 /**
  * The cluster keys that a node accepts: one, or two while the cluster goes over from one to the other. It calls others by the first, and by the
- * second those that do not answer. Owned by the loop.
+ * second those that do not answer. Any thread.
  */
 public final class Keyring {
 
     /** Most keys at a time. */
     public static final int MOST = 2;
 
-    private List<ClusterKey> keys;
+    /** Replaced by the event loop, read by the thread that runs Aeron. */
+    private volatile List<ClusterKey> keys;
 
     /**
      * @throws IllegalArgumentException unless there are one or two different keys
@@ -45,6 +46,7 @@ public final class Keyring {
 
     /** Every third attempt goes by the second key. */
     ClusterKey forAttempt(int attempt) {
-        return keys.get(attempt % 3 == 2 ? keys.size() - 1 : 0);
+        List<ClusterKey> current = keys;
+        return current.get(attempt % 3 == 2 ? current.size() - 1 : 0);
     }
 }

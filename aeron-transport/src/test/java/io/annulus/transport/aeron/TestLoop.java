@@ -87,7 +87,12 @@ final class TestLoop implements EventLoop, AutoCloseable {
     @Override
     public Cancellable addPollable(Pollable pollable) {
         pollables.add(pollable);
-        return () -> pollables.remove(pollable);
+        return () -> {
+            pollables.remove(pollable);
+            if (pollable instanceof BlockingPollable blocking) {
+                blocking.wakeUp();
+            }
+        };
     }
 
     @Override

@@ -58,7 +58,7 @@ public final class SlowRequests implements Delays {
     private long periodNanos;
     private long sampleNanos;
 
-    /** @param sampled for waits that nobody reports, all the nanoseconds that they have taken so far, or -1 while that is unknown */
+    /** @param sampled for waits that nobody reports, all the nanoseconds that they have taken so far */
     public SlowRequests(TimeSource time, Map<Wait, LongSupplier> sampled) {
         this.time = time;
         this.sampled = Map.copyOf(sampled);
@@ -122,7 +122,7 @@ public final class SlowRequests implements Delays {
         sampleNanos = time.nanos();
         sampled.forEach((kind, source) -> {
             long total = source.getAsLong();
-            Long before = total < 0 ? totals.remove(kind) : totals.put(kind, total);
+            Long before = totals.put(kind, total);
             if (before != null && total > before) {
                 // A wait is counted when it ends, so it may have begun before the last sample.
                 long lost = total - before;

@@ -91,16 +91,6 @@ final class SlowRequestsTest implements TimeSource {
     }
 
     @Test
-    void aSampleThatFailsIsNoDelay() {
-        withoutCore = -1;
-        requests.update();
-        withoutCore = 300;
-        end(Operation.GET, 0, 0, 40);
-
-        assertEquals(Map.of(Wait.OTHER, 40L), waits());
-    }
-
-    @Test
     void onlyTheSlowestOfTheLastTwoPeriodsAreKept() {
         LongStream.range(1, 100).forEach(took -> end(Operation.GET, now, 0, now + took));
         assertEquals(

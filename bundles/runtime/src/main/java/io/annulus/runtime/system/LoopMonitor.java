@@ -85,7 +85,10 @@ final class LoopMonitor {
         if (stalledMillis >= STUCK_MILLIS) {
             if (stall.isEmpty()) {
                 place = Watchdog.placeOf(thread);
-                LOG.error("The event loop is stuck at {}. The node rejects operations until the loop resumes.", place);
+                LOG.error(
+                        "The event loop on thread {} is stuck at {}. Operations fail until it resumes.",
+                        thread.getName(),
+                        place);
             }
             stall = Optional.of(new LoopFault(
                     stalledMillis,

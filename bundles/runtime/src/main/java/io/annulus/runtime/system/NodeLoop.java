@@ -383,7 +383,10 @@ public final class NodeLoop implements EventLoop, AutoCloseable {
     private void stop(Throwable e) {
         monitor.died(e);
         stopped = true;
-        LOG.error("The event loop is stopping after a fatal JVM error. Restart the node's bundles or its JVM.", e);
+        LOG.error(
+                "The event loop on thread {} is stopping after a fatal JVM error. Restart the node's bundles or its JVM.",
+                thread.getName(),
+                e);
     }
 
     private void changePollables(Consumer<List<Pollable>> change) {

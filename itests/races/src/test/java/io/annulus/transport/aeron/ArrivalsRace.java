@@ -5,8 +5,6 @@ import io.annulus.api.cluster.NodeId;
 import io.annulus.spi.message.RingRequest;
 import io.annulus.spi.runtime.Sender;
 import io.annulus.transport.frame.Frame;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import org.openjdk.jcstress.annotations.Actor;
 import org.openjdk.jcstress.annotations.Arbiter;
 import org.openjdk.jcstress.annotations.Expect;
@@ -25,12 +23,11 @@ public class ArrivalsRace {
     private static final Frame FRAME =
             new Frame(new Sender(new NodeId("n1"), 1, new Endpoint("127.0.0.1", 1)), new RingRequest(1));
 
-    private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
     private final Arrivals arrivals;
     private boolean isWoken;
 
     public ArrivalsRace() {
-        arrivals = new Arrivals(tasks::add, frame -> {}, () -> isWoken = true);
+        arrivals = new Arrivals(1, () -> isWoken = true);
         receive();
     }
 
@@ -42,13 +39,12 @@ public class ArrivalsRace {
 
     @Actor
     public void loop() {
-        tasks.remove().run();
+        arrivals.deliver(frame -> {});
     }
 
     @Arbiter
     public void result(ZZ_Result result) {
-        tasks.remove().run();
-        result.r2 = isWoken && arrivals.hasRoom();
+        result.r2 = arrivals.deliver(frame -> {}) == 1 && isWoken && arrivals.hasRoom();
     }
 
     private void receive() {

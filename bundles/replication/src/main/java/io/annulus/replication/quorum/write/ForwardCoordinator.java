@@ -159,6 +159,8 @@ final class ForwardCoordinator extends InFlightOperation {
 
     private boolean send(RingMember owner) {
         requestId = node.requests().register(owner.node(), this::onReply);
+        // The request may be encoded after the call has failed, when the caller may use its array again.
+        Optional<byte[]> value = command.value().map(byte[]::clone);
         CoordinateRequest request = new CoordinateRequest(
                 requestId,
                 placement.epoch(),
@@ -170,8 +172,7 @@ final class ForwardCoordinator extends InFlightOperation {
                                 - Math.min(MOST_ANSWER_MILLIS, leftMillis() / 10) * 1_000_000L,
                         node.now()),
                 command.key(),
-                new Change(
-                        encodedContext(), command.value(), command.expiryMillis(), command.floor(), command.writeId()));
+                new Change(encodedContext(), value, command.expiryMillis(), command.floor(), command.writeId()));
         if (node.send(owner, request)) {
             return true;
         }

@@ -142,6 +142,7 @@ class JournalRepairTest {
     }
 
     @Test
+    @Tag("thorough")
     void anOwnerThatOutstayedTheJournalCatchesUpByAntiEntropy() {
         LongAbsence.Outcome outcome = new LongAbsence(1_000, 1L << 24).run(SEED);
 
