@@ -73,7 +73,7 @@ class ViewerTest {
             StorageEngine.jobs StorageEngine.snapshots StorageEngine.space StorageEngine.stages StorageEngine.status StorageEngine.usage Topology.jobs
             Topology.plan Topology.upgradeStatus
             ConfirmedTime.isConfirmed HttpExposure.failure HttpExposure.openAddresses Settings.names Settings.nowMillis Settings.of
-            StrayFiles.foreignEntries StrayFiles.undeletedFiles
+            StrayFiles.foreignEntries StrayFiles.undeletedFiles EventLoop.delays Delays.slowest
             """.split("\\s+"));
 
     private static final Overrides OVERRIDES = new Overrides(ViewerTest::observe);
