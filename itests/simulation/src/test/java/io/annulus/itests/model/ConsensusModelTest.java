@@ -28,6 +28,7 @@ class ConsensusModelTest {
 
     @ParameterizedTest
     @EnumSource(value = Bug.class, mode = EnumSource.Mode.EXCLUDE, names = "NONE")
+    @Tag("thorough")
     void eachRuleIsNeeded(Bug bug) {
         assertTrue(models(bug).anyMatch(model -> model.violation().isPresent()));
     }

@@ -53,6 +53,7 @@ class PlainWriteModelTest {
 
     @ParameterizedTest
     @MethodSource
+    @Tag("thorough")
     void connected(List<PlainCall> calls) {
         assertEquals("", fault(Variant.SOUND, EnumSet.allOf(PlainPromise.class), calls));
     }

@@ -36,6 +36,7 @@ class TraceHashTest {
     }
 
     @Test
+    @Tag("thorough")
     void anotherSeedAnotherTrace() {
         assertNotEquals(
                 ClusterRun.of(RunConfig.calm(1)).traceHash(),
