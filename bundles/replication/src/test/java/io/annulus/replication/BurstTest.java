@@ -1,7 +1,9 @@
 package io.annulus.replication;
 
 import static io.annulus.replication.Cluster.bytes;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.api.Client;
@@ -92,6 +94,30 @@ final class BurstTest {
                 Cluster.text(cluster.await(keyspace.get(KEY)).value().orElseThrow()));
         assertEquals(
                 "b", Cluster.text(cluster.await(keyspace.get(other)).value().orElseThrow()));
+    }
+
+    @Test
+    void writesBehindAStalledOneTakeNoPlacesFromOtherKeys() {
+        Cluster causal = Cluster.of(3, KeyspaceMode.CAUSAL);
+        Host writer = causal.host(0);
+        causal.settle();
+        WriteOptions patient = WriteOptions.defaults().withTimeoutMillis(5_000);
+        causal.world.network().partition(List.of(writer.node), List.of(causal.host(1).node, causal.host(2).node));
+        CompletionStage<WriteResult> lost = writer.keyspace().put(KEY, bytes("lost"), patient);
+        causal.runMillis(1_000);
+        causal.world.network().heal();
+        WriteOptions longer = patient.withTimeoutMillis(20_000);
+        List<CompletionStage<WriteResult>> behind =
+                calls(1_000, i -> writer.keyspace().put(KEY, key(i), longer));
+
+        causal.await(writer.keyspace().put(bytes("other"), bytes("a"), patient.withTimeoutMillis(1_000)));
+
+        assertFalse(lost.toCompletableFuture().isDone());
+        behind.forEach(causal::await);
+        assertArrayEquals(
+                key(999), causal.await(writer.keyspace().get(KEY)).value().orElseThrow());
+        causal.settle();
+        assertTrue(writer.isQuiet());
     }
 
     @Test

@@ -4,6 +4,7 @@ import io.annulus.api.AnnulusException;
 import io.annulus.api.Context;
 import io.annulus.api.WriteOptions;
 import io.annulus.api.WriteResult;
+import io.annulus.replication.keyspace.operation.Running;
 import io.annulus.replication.keyspace.update.KeyOrder;
 import io.annulus.replication.node.context.Lifetime;
 import io.annulus.replication.node.context.NodeContext;
@@ -23,7 +24,7 @@ final class OrderedWrite extends KeyOrder.Call implements Completion<WriteResult
     private final PutRequest request;
     private final Lifetime lifetime;
     private final BiConsumer<Integer, Completion<WriteResult>> write;
-    private final Completion<WriteResult> completion;
+    private final Running<WriteResult> completion;
     private final long deadlineNanos;
 
     /** This call and those that it has absorbed. */
@@ -39,7 +40,7 @@ final class OrderedWrite extends KeyOrder.Call implements Completion<WriteResult
             Lifetime lifetime,
             int leftMillis,
             BiConsumer<Integer, Completion<WriteResult>> write,
-            Completion<WriteResult> completion) {
+            Running<WriteResult> completion) {
         this.node = node;
         this.request = request;
         this.lifetime = lifetime;
@@ -129,6 +130,11 @@ final class OrderedWrite extends KeyOrder.Call implements Completion<WriteResult
     @Override
     protected void refuse(AnnulusException cause) {
         completion.onFailure(cause);
+    }
+
+    @Override
+    protected void standAside() {
+        completion.standAside();
     }
 
     @Override

@@ -25,7 +25,6 @@ import io.annulus.replication.node.load.OperationTimes;
 import io.annulus.replication.node.load.Window;
 import io.annulus.replication.replica.fence.WriteIds;
 import io.annulus.spi.health.LoopFault;
-import io.annulus.spi.runtime.Completion;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -130,7 +129,7 @@ public final class Operations {
 
     /** What runs on the loop. */
     public interface Body<T> {
-        void run(KeyspaceState keyspace, int leftMillis, Completion<T> done);
+        void run(KeyspaceState keyspace, int leftMillis, Running<T> done);
     }
 
     /** Refuses on the caller's thread, so that a flood of requests does not delay the admitted ones. */
@@ -177,7 +176,7 @@ public final class Operations {
     }
 
     /** One admitted operation. Its timeout runs from the consumer's call. */
-    private final class Task<T> extends OpenOperation implements Runnable, Completion<T> {
+    private final class Task<T> extends OpenOperation implements Runnable, Running<T> {
 
         private final Asked asked;
         private final Access access;
@@ -358,10 +357,19 @@ public final class Operations {
             access.ended(this);
         }
 
+        @Override
+        public void standAside() {
+            leavePlaces(false);
+        }
+
+        private void leavePlaces(boolean hasRun) {
+            turn.ifPresent(own -> own.end(hasRun));
+            place.ifPresent(own -> own.end(hasRun));
+        }
+
         private void end() {
             ended = true;
-            turn.ifPresent(own -> own.end(isStarted));
-            place.ifPresent(own -> own.end(isStarted));
+            leavePlaces(isStarted);
             access.leave(bytes);
             if (!asked.compound()) {
                 long now = node.now();

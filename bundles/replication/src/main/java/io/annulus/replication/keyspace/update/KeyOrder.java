@@ -8,17 +8,22 @@ import io.annulus.replication.node.context.InFlightOperation;
 import io.annulus.replication.node.context.KeyspaceState;
 import io.annulus.replication.node.context.NodeContext;
 import io.annulus.replication.replica.fence.RecordKey;
+import io.annulus.spi.runtime.Cancellable;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Starts the writes of each key in the order of their calls. An overwrite or an update runs alone, because it depends on what came before.
  * Other writes run together, since their contexts or timestamps order them. Owned by the event loop; admission bounds its size.
  */
 public final class KeyOrder {
+
+    /** If no call of a key has started for this long, the waiting ones make room for other keys. */
+    private static final int STALLED_MILLIS = 250;
 
     /** A write that has a place in the order. */
     public abstract static class Call extends InFlightOperation {
@@ -36,6 +41,9 @@ public final class KeyOrder {
 
         /** Fails a call that has had no effect. */
         protected abstract void refuse(AnnulusException cause);
+
+        /** Frees what limits the number of running calls. It may be called again. */
+        protected abstract void standAside();
 
         /** The time for which it can still wait. */
         protected abstract long leftMillis();
@@ -90,6 +98,8 @@ public final class KeyOrder {
         private int running;
         private boolean isShared;
         private boolean isDraining;
+        private boolean isStalled;
+        private Optional<Cancellable> stall = Optional.empty();
 
         Line(RecordKey id) {
             this.id = id;
@@ -136,6 +146,33 @@ public final class KeyOrder {
             }
         };
         node.inFlight().begin(call, Math.max(0, call.leftMillis()), call.leave);
+        if (line.isStalled) {
+            standAside(call);
+        } else {
+            watch(line);
+        }
+    }
+
+    private void watch(Line line) {
+        if (line.stall.isEmpty() && !line.waiting.isEmpty()) {
+            line.stall = Optional.of(node.after(STALLED_MILLIS, () -> {
+                line.isStalled = true;
+                line.waiting.forEach(KeyOrder::standAside);
+            }));
+        }
+    }
+
+    private static void stopWatching(Line line) {
+        line.stall.ifPresent(Cancellable::cancel);
+        line.stall = Optional.empty();
+        line.isStalled = false;
+    }
+
+    /** Shared calls keep their places, because they will all start at once. */
+    private static void standAside(Call call) {
+        if (!call.isShared()) {
+            call.standAside();
+        }
     }
 
     /** A call may end before it returns, which must not deepen the stack. */
@@ -161,11 +198,14 @@ public final class KeyOrder {
             line.isDraining = false;
         }
         if (line.running == 0) {
+            stopWatching(line);
             lines.remove(line.id, line);
         }
     }
 
     private void start(Line line, Call call) {
+        stopWatching(line);
+        watch(line);
         line.running++;
         line.isShared = call.isShared();
         Hold hold = new Hold(line);

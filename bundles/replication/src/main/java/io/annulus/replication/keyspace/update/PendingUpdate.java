@@ -3,6 +3,7 @@ package io.annulus.replication.keyspace.update;
 import io.annulus.api.AnnulusException;
 import io.annulus.api.Merge;
 import io.annulus.api.WriteResult;
+import io.annulus.replication.keyspace.operation.Running;
 import io.annulus.replication.node.context.KeyspaceState;
 import io.annulus.spi.runtime.Completion;
 import java.util.ArrayList;
@@ -25,7 +26,7 @@ public final class PendingUpdate extends KeyOrder.Call {
     private final UpdateRequest request;
     private final Merge merge;
     private final Future<?> stage;
-    private final Completion<WriteResult> completion;
+    private final Running<WriteResult> completion;
     private final List<PendingUpdate> absorbed = new ArrayList<>(0);
     private final long calledNanos;
     private long waitsSinceNanos;
@@ -39,7 +40,7 @@ public final class PendingUpdate extends KeyOrder.Call {
             UpdateRequest request,
             Merge merge,
             Future<?> stage,
-            Completion<WriteResult> completion) {
+            Running<WriteResult> completion) {
         this.store = store;
         this.keyspace = keyspace;
         this.request = request;
@@ -78,6 +79,11 @@ public final class PendingUpdate extends KeyOrder.Call {
     @Override
     protected void refuse(AnnulusException cause) {
         completion.onFailure(cause);
+    }
+
+    @Override
+    protected void standAside() {
+        completion.standAside();
     }
 
     @Override
